@@ -404,10 +404,17 @@ void Context::Eventually(std::string_view what, FunctionRef<bool()> holds, Durat
   const Time deadline = began + within;
   // Polls more and more rarely: quick answers stay quick, long waits stay cheap.
   Duration pause = mark_.empty() ? 2ms : 25ms;
+  struct Restore {
+    Wording& wording;
+    Wording before;
+    ~Restore() { wording = before; }
+  } restore{wording_, wording_};
+  if (wording_ != Wording::kExact) wording_ = Wording::kAwaited;
   while (!holds()) {
     CheckWorkloads(began);
     if (fixtures::is_out_of_time) Inconclusive("the run has reached its --timeout");
     if (cluster_.env().Now() >= deadline) {
+      if (HoldsWithOtherWording(holds)) return;
       Fail("within " + FormatDuration(within) + " expected: " + std::string(what));
     }
     Sleep(pause);

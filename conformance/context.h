@@ -139,10 +139,21 @@ class Context {
   [[noreturn]] void Fail(std::string message);
   void Expect(bool holds, std::string_view what);
   void ExpectEq(const api::Value& actual, const api::Value& expected, std::string_view what);
-  // An error with this code and reason ("" any); `text` must be part of the message.
-  void ExpectError(const ApiResult& result, int code, std::string_view reason, std::string_view text = "");
+  // An error with this code and reason ("" any), whose message Says `words`.
+  void ExpectError(const ApiResult& result, int code, std::string_view reason, std::string_view words = "");
   // The same; the error, for a closer look at its causes.
-  api::ApiStatus MustFail(const ApiResult& result, int code, std::string_view reason, std::string_view text = "");
+  api::ApiStatus MustFail(const ApiResult& result, int code, std::string_view reason, std::string_view words = "");
+  // A 422 Invalid with a cause that names `field` or a part of it; "a|b" where releases differ. It Says `words`.
+  void ExpectInvalid(const ApiResult& result, std::string_view field, std::string_view words = "");
+  // A 409 Conflict of server-side apply with a cause that names `field`, such as ".spec.replicas", or a part of it.
+  void ExpectConflict(const ApiResult& result, std::string_view field, std::string_view words = "");
+  // An error whose message repeats text that the test has supplied, such as the answer of its webhook.
+  void ExpectErrorWithOwnText(const ApiResult& result, int code, std::string_view reason, std::string_view text);
+  // Whether a message that the cluster has composed contains `words`. Kubernetes does not promise its wording, so
+  // unless messages must be exact, any other message will do and is reported as news. Inside Eventually, it will do
+  // only at the deadline. Do not negate the result, and do not use it for text that the test itself has supplied.
+  bool Says(std::string_view message, std::string_view words);
+  void ExpectSays(std::string_view message, std::string_view words);
   // Waits until `holds` is true. Faults end before the deadline starts to run.
   void Eventually(std::string_view what, FunctionRef<bool()> holds, Duration within = 30s);
   // Holds now and stays true for `during`.
@@ -162,6 +173,8 @@ class Context {
 
   const std::vector<StepRecord>& steps() const { return steps_; }
   const std::string& id() const { return id_; }
+  void AllowOtherWording() { wording_ = Wording::kAny; }
+  const std::vector<std::string>& news() const { return news_; }
 
   // For a cluster that others use: names begin with `mark`, and what is in no namespace has it as a label, so that what
   // a test leaves behind is found. A test that would change anything else is not applicable, unless the cluster permits
@@ -206,6 +219,13 @@ class Context {
   bool IsLost(const api::ApiStatus& error) const;
   bool Repeats() const { return !once_ && (gate_ || !mark_.empty()); }
   void CleanUp();
+  void ExpectField(const api::ApiStatus& status, std::string_view field, std::string_view words);
+  // Says, for an expectation, which does not wait for other words.
+  bool Accepts(std::string_view message, std::string_view words);
+  // The last evaluation of a wait's condition, in which Says accepts other wording.
+  bool HoldsWithOtherWording(FunctionRef<bool()> holds);
+  // kAwaited and kMissed are kAny during a wait, before and after a message has had other words.
+  enum class Wording : unsigned char { kExact, kAny, kAwaited, kMissed };
   struct Chore;
   // Settles now, resumes when the result is destroyed. Nested ones do nothing.
   class Truce;
@@ -227,6 +247,8 @@ class Context {
   Time workloads_checked_{};
   FaultGate gate_;
   std::vector<std::unique_ptr<Chore>> chores_;
+  std::vector<std::string> news_;
+  Wording wording_ = Wording::kExact;
   bool in_truce_ = false;
   bool once_ = false;
 };

@@ -52,7 +52,10 @@ bool IsDay(const std::string& text) {
   return (std::chrono::year(number(0, 4)) / number(5, 2) / number(8, 2)).ok();
 }
 
-KnownDeviation ReadOne(const YAML::Node& item, const std::string& where, std::vector<std::string>& problems) {
+enum class Origin : unsigned char { kUser, kEmbedded };
+
+KnownDeviation ReadOne(const YAML::Node& item, Origin origin, const std::string& where,
+                       std::vector<std::string>& problems) {
   KnownDeviation expected;
   const std::pair<const char*, std::string*> fields[] = {{"id", &expected.id},
                                                          {"target", &expected.target},
@@ -66,7 +69,8 @@ KnownDeviation ReadOne(const YAML::Node& item, const std::string& where, std::ve
   for (const auto& [key, into] : fields) {
     const YAML::Node value = item[key];
     if (value && value.IsScalar()) *into = Trim(value.Scalar());
-    if (into->empty()) problems.push_back(where + key + " is missing");
+    if (into->empty() && (origin == Origin::kUser || into != &expected.expires))
+      problems.push_back(where + key + " is missing");
   }
   if (const YAML::Node seen = item["seen"]; seen && seen.IsScalar()) expected.seen = seen.Scalar();
   std::set<std::string> keys;
@@ -78,31 +82,12 @@ KnownDeviation ReadOne(const YAML::Node& item, const std::string& where, std::ve
     }
   }
   if (!BuiltinCatalogue().entries.contains(expected.id)) problems.push_back(where + "unknown behaviour " + expected.id);
-  if (!IsDay(expected.expires)) problems.push_back(where + "expires must look like 2027-12-31");
+  if (origin == Origin::kUser && !IsDay(expected.expires))
+    problems.push_back(where + "expires must look like 2027-12-31");
   return expected;
 }
 
-}  // namespace
-
-bool HasVersion(std::string_view target, std::string_view version) {
-  const std::vector<int64_t> wanted = Numbers(version);
-  return std::ranges::any_of(Split(target, ','), [&](std::string_view part) {
-    part = Trim(part);
-    const size_t dash = part.find('-');
-    const std::vector<int64_t> first = Numbers(part.substr(0, dash));
-    const std::vector<int64_t> last = dash == std::string_view::npos ? first : Numbers(part.substr(dash + 1));
-    // A series such as 1.33 includes its patch releases, also at the end of a range.
-    std::vector<int64_t> series = wanted;
-    series.resize(std::min(wanted.size(), last.size()));
-    return first <= wanted && series <= last;
-  });
-}
-
-bool AppliesTo(const KnownDeviation& deviation, std::string_view version) {
-  return version.empty() || !IsListOfVersions(deviation.target) || HasVersion(deviation.target, version);
-}
-
-Result<std::vector<KnownDeviation>> ParseDeviations(std::string_view file, std::string_view yaml) {
+Result<std::vector<KnownDeviation>> ParseList(std::string_view file, std::string_view yaml, Origin origin) {
   std::vector<YAML::Node> documents;
   try {
     documents = YAML::LoadAll(std::string(yaml));
@@ -127,21 +112,46 @@ Result<std::vector<KnownDeviation>> ParseDeviations(std::string_view file, std::
   std::vector<std::string> problems;
   for (const YAML::Node& item : items) {
     const std::string where = std::string(file) + ": line " + std::to_string(item.Mark().line + 1) + ": ";
-    list.push_back(ReadOne(item, where, problems));
+    list.push_back(ReadOne(item, origin, where, problems));
   }
   if (!problems.empty()) return Status(Code::kInvalidArgument, Join(problems, "\n"));
   return list;
 }
 
+}  // namespace
+
+bool HasVersion(std::string_view target, std::string_view version) {
+  const std::vector<int64_t> wanted = Numbers(version);
+  return std::ranges::any_of(Split(target, ','), [&](std::string_view part) {
+    part = Trim(part);
+    const size_t dash = part.find('-');
+    const std::vector<int64_t> first = Numbers(part.substr(0, dash));
+    if (part.ends_with('-')) return first <= wanted && first[0] == wanted[0];
+    const std::vector<int64_t> last = dash == std::string_view::npos ? first : Numbers(part.substr(dash + 1));
+    // A series such as 1.33 includes its patch releases, also at the end of a range.
+    std::vector<int64_t> series = wanted;
+    series.resize(std::min(wanted.size(), last.size()));
+    return first <= wanted && series <= last;
+  });
+}
+
+bool AppliesTo(const KnownDeviation& deviation, std::string_view version) {
+  return version.empty() || !IsListOfVersions(deviation.target) || HasVersion(deviation.target, version);
+}
+
+Result<std::vector<KnownDeviation>> ParseDeviations(std::string_view file, std::string_view yaml) {
+  return ParseList(file, yaml, Origin::kUser);
+}
+
 std::vector<KnownDeviation> BuiltinDeviations(std::string_view version) {
   std::vector<KnownDeviation> known;
   for (const auto& [name, text] : EmbeddedDeviations()) {
-    Result<std::vector<KnownDeviation>> list = ParseDeviations(name, text);
+    Result<std::vector<KnownDeviation>> list = ParseList(name, text, Origin::kEmbedded);
     CHECK(list.ok()) << list.status().message();
     for (KnownDeviation& expected : *list) {
       if (!HasVersion(expected.target, version)) continue;
-      const auto is_this = [&](std::string_view seen) { return Trim(seen) == version; };
-      expected.may_pass = !expected.seen.empty() && std::ranges::none_of(Split(expected.seen, ','), is_this);
+      const bool always_shows = expected.seen.empty() || IsListOfVersions(expected.seen);
+      expected.pass = always_shows ? KnownDeviation::Pass::kNews : KnownDeviation::Pass::kUsual;
       known.push_back(std::move(expected));
     }
   }
@@ -153,9 +163,13 @@ void ApplyDeviations(const std::vector<KnownDeviation>& expected, WallTime now, 
   if (known == expected.end()) return;
   const std::string why = known->reason + " (" + known->link + ")";
   if (result.outcome == Outcome::kPass) {
-    if (known->may_pass) return;
+    if (known->pass == KnownDeviation::Pass::kNews) result.news.push_back("a known bug did not show: " + why);
+    if (known->pass != KnownDeviation::Pass::kFailure) return;
     result.outcome = Outcome::kFail;
     result.message = "passed, but was expected to fail: " + why + "; remove it from the list";
+  } else if (result.outcome == Outcome::kFail && known->expires.empty()) {
+    result.outcome = Outcome::kExpectedFailure;
+    result.message = std::string(kKnown) + why + "\n" + result.message;
   } else if (result.outcome == Outcome::kFail) {
     const bool expired = FormatRfc3339(now).substr(0, kDay.size()) > known->expires;
     if (!expired) result.outcome = Outcome::kExpectedFailure;

@@ -2,13 +2,14 @@
 //
 //   - id: store/compaction/keeps-the-deletion-at-its-revision
 //     target: "3.4.0-3.4.35, 3.5"        # versions that the server gives: one, some or a whole series
-//     seen: "3.4.23"                     # where it was seen; elsewhere it may also pass
+//     seen: "3.4.23"                     # where it was seen; further words say when it shows, if not always
 //     reason: the tombstone at the compaction revision is dropped
 //     link: https://github.com/etcd-io/etcd/issues/18089
 //     expires: "2027-12-31"              # after that day it is a failure again
 //
 // Kept in conformance/expected/*.yaml, embedded in the binary; `--extra-expected-failures FILE` adds the user's own,
-// and `--expected-failures FILE` replaces them.
+// and `--expected-failures FILE` replaces them. The embedded ones do not expire, and their target has an open end, as
+// in "1.29-", until a release has been seen to pass.
 #pragma once
 
 #include <string>
@@ -22,6 +23,7 @@
 namespace kp::conformance {
 
 // The beginnings of the line that ApplyDeviations puts before a test's message.
+inline constexpr std::string_view kKnown = "known: ";
 inline constexpr std::string_view kKnownUntil = "known until ";
 inline constexpr std::string_view kNoLongerTolerated = "known, but no longer tolerated since ";
 
@@ -30,12 +32,14 @@ struct KnownDeviation {
   std::string target;
   std::string reason;
   std::string link;
-  std::string expires;    // "2027-12-31", the last day
-  std::string seen;       // "": wherever it is listed
-  bool may_pass = false;  // on this server
+  std::string expires;  // "2027-12-31", the last day; "" for an embedded one
+  std::string seen;
+  // A pass fails the run if the user has listed the deviation, and is no news if the bug does not always show.
+  enum class Pass : unsigned char { kFailure, kNews, kUsual };
+  Pass pass = Pass::kFailure;
 };
 
-// Whether "3.4.0-3.4.35, 3.5" has a version: "3.4.23" and "3.5.1", not "3.6.0".
+// Whether "3.4.0-3.4.35, 3.5" has a version: "3.4.23" and "3.5.1", not "3.6.0". "3.5-" has each 3.x from 3.5.0 on.
 bool HasVersion(std::string_view target, std::string_view version);
 
 // The error lists all that is wrong: a key that is missing, repeated, unknown or no text, an id that is not in the
@@ -49,7 +53,7 @@ bool AppliesTo(const KnownDeviation& deviation, std::string_view version);
 // Those in the binary for this version.
 std::vector<KnownDeviation> BuiltinDeviations(std::string_view version);
 
-// Turns a failure that is known into an expected one, and a pass of a known failure into a failure, unless it may pass.
+// Turns a failure that is known into an expected one, and treats a pass as KnownDeviation::pass says.
 void ApplyDeviations(const std::vector<KnownDeviation>& expected, WallTime now, reports::TestResult& result);
 
 }  // namespace kp::conformance

@@ -85,19 +85,30 @@ TEST(KnownDeviations, NameTheCauseOfAMalformedFile) {
   for (const auto& [yaml, words] : cases) EXPECT_THAT(ParseDeviations("f", yaml).status().message(), HasSubstr(words));
 }
 
-// What is known from sources alone may turn out better.
-TEST(KnownDeviations, MayPassWhereTheyWereNotSeen) {
-  const std::vector<KnownDeviation> seen = BuiltinDeviations("3.4.23");
-  const std::vector<KnownDeviation> read = BuiltinDeviations("3.4.22");
-  ASSERT_FALSE(seen.empty());
-  for (const auto& [list, outcome] : {std::pair(seen, Outcome::kFail), std::pair(read, Outcome::kPass)}) {
-    reports::TestResult result;
-    result.id = "store/auth/compaction-is-for-admins";
-    result.outcome = Outcome::kPass;
-    ApplyDeviations(list, *ParseRfc3339("2026-01-01T00:00:00Z"), result);
-    EXPECT_EQ(result.outcome, outcome);
+reports::TestResult OnRelease(std::string_view version, std::string id, Outcome outcome) {
+  reports::TestResult result{.id = std::move(id), .outcome = outcome};
+  ApplyDeviations(BuiltinDeviations(version), *ParseRfc3339("2099-01-01T00:00:00Z"), result);
+  return result;
+}
+
+TEST(KnownDeviations, APassOfAnEmbeddedOneIsNews) {
+  for (const char* version : {"3.4.23", "3.4.22"}) {
+    const reports::TestResult result = OnRelease(version, "store/auth/compaction-is-for-admins", Outcome::kPass);
+    EXPECT_EQ(result.outcome, Outcome::kPass);
+    EXPECT_THAT(result.news, testing::ElementsAre(HasSubstr("a known bug did not show")));
   }
   EXPECT_TRUE(BuiltinDeviations("3.8.0").empty());
+}
+
+TEST(KnownDeviations, APassIsNoNewsIfTheBugDependsOnTiming) {
+  EXPECT_THAT(OnRelease("1.34.3", "gc/delete/orphan-leaves-dependents-of-a-new-kind", Outcome::kPass).news,
+              testing::IsEmpty());
+}
+
+TEST(KnownDeviations, AnOpenOneCoversFutureReleasesAndDoesNotExpire) {
+  const std::string id = "services/address/cannot-become-none";
+  EXPECT_EQ(OnRelease("1.99.0", id, Outcome::kFail).outcome, Outcome::kExpectedFailure);
+  EXPECT_EQ(OnRelease("1.28.9", id, Outcome::kFail).outcome, Outcome::kFail);
 }
 
 TEST(KnownDeviations, SayWhatIsWrongInTheFile) {

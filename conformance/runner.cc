@@ -101,7 +101,10 @@ TestResult RunJob(const Job& job, fixtures::Cluster& cluster, const Disturbance&
   const Time started = cluster.env().Now();
   Context context(cluster, job.behaviour.name(), job.seed ^ job.salt);
   context.KeepToOwn(job.mark, job.namespace_labels);
+  const bool is_bundled = cluster.backend() != fixtures::Backend::kRemote && !cluster.Has("stock");
+  if (!job.exact_messages.value_or(is_bundled)) context.AllowOtherWording();
   RunBody(job, disturbance, context, result);
+  result.news = context.news();
   const std::string failure = result.message;
   Explain(context, result);
   LookAround(job, context, failure, result);

@@ -25,6 +25,8 @@ struct Job {
   uint64_t salt = 0;
   std::string mark = {};  // see Context::KeepToOwn
   api::Value namespace_labels = {};
+  // Whether a message must have the words that a test knows. By default, only those of bundled components must.
+  std::optional<bool> exact_messages = {};
   // For a cluster that others use: what may have caused this failure of a test besides the cluster's behaviour, and the
   // outcome that the test has instead.
   std::function<std::optional<TestEnd>(Context&, std::string_view failure)> obstacle = {};

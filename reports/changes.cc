@@ -12,11 +12,17 @@ std::string NameOfTest(const RunRecord& run, const TestResult& result) {
          (run.backends.size() > 1 ? " on " + result.backend : "");
 }
 
+const std::string& MessageOf(const TestResult& result) { return result.message; }
+const std::string& FirstNewsOf(const TestResult& result) { return result.news.front(); }
+
 template <typename Selects>
-void AddGroup(const RunRecord& run, std::string title, const Selects& selects, std::vector<ChangeGroup>& groups) {
+void AddGroup(const RunRecord& run, std::string title, const Selects& selects, std::vector<ChangeGroup>& groups,
+              const std::string& (*reason_of)(const TestResult&) = MessageOf) {
   std::map<std::string, std::string> tests;
   for (const TestResult& result : run.results) {
-    if (selects(result)) tests.emplace(NameOfTest(run, result), result.message.substr(0, result.message.find('\n')));
+    if (!selects(result)) continue;
+    const std::string& reason = reason_of(result);
+    tests.emplace(NameOfTest(run, result), reason.substr(0, reason.find('\n')));
   }
   if (!tests.empty()) groups.push_back({std::move(title), {tests.begin(), tests.end()}});
 }
@@ -40,6 +46,8 @@ std::vector<ChangeGroup> GroupChanges(const RunRecord& run) {
   AddGroup(run, "flaky", IsFlaky, groups);
   AddGroup(run, "tolerated", has(kSameFailure), groups);
   AddGroup(run, "repaired since the baseline", has(kRepaired), groups);
+  const auto has_news = [](const TestResult& result) { return !result.news.empty(); };
+  AddGroup(run, "news, which does not affect the verdict", has_news, groups, FirstNewsOf);
   return groups;
 }
 

@@ -29,7 +29,7 @@ struct ChangeGroup {
   // One line for each test, however many seeds it has: its name, and the reason where there is one.
   std::vector<std::pair<std::string, std::string>> tests;
 };
-// The tests that are flaky or have changed since the baseline, the worst kind first. No group is empty.
+// The tests that are flaky, have changed since the baseline or have news, the worst kind first. No group is empty.
 std::vector<ChangeGroup> GroupChanges(const RunRecord& run);
 
 // Refutes the run's claim. Unlike Claim::Refute, it keeps the run's failed results in the verdict.

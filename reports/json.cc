@@ -57,6 +57,7 @@ Json ToJson(const TestResult& result) {
   if (!result.failed_attempts.empty()) json["failed_attempts"] = result.failed_attempts;
   if (IsFlaky(result)) json["flaky"] = true;
   if (!result.change.empty()) json["change"] = result.change;
+  if (!result.news.empty()) json["news"] = result.news;
   return json;
 }
 
@@ -132,6 +133,7 @@ TestResult ResultFrom(const Json& json) {
   result.recipe = json.at("recipe");
   result.failed_attempts = json.value("failed_attempts", std::vector<std::string>());
   result.change = json.value("change", "");
+  result.news = json.value("news", std::vector<std::string>());
   return result;
 }
 

@@ -76,7 +76,9 @@ std::string FlakyElements(const TestResult& result) {
 }
 
 std::string OutcomeElement(const TestResult& result) {
-  if (result.outcome == Outcome::kPass) return IsFlaky(result) ? FlakyElements(result) : "";
+  if (IsFlaky(result)) return FlakyElements(result);
+  if (result.outcome == Outcome::kPass)
+    return result.news.empty() ? "" : "<system-out>" + Xml(Join(result.news, "\n")) + "</system-out>";
   const std::string message = "message=\"" + Xml(result.message) + "\"";
   if (result.outcome == Outcome::kFail) return "<failure " + message + ">" + Xml(Body(result)) + "</failure>";
   if (result.outcome == Outcome::kInconclusive) {

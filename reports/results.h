@@ -84,6 +84,8 @@ struct TestResult {
   // The messages of the attempts that failed, if the test was repeated. A pass that has one is flaky.
   std::vector<std::string> failed_attempts = {};
   std::string change = {};  // since the run's baseline: "" or one of the names in reports/changes.h
+  // What the test saw that is unexpected but breaks no promise, such as a reworded message or a bug that is gone.
+  std::vector<std::string> news = {};
 
   std::string_view area() const { return std::string_view(id).substr(0, id.find('/')); }
   bool operator==(const TestResult&) const = default;

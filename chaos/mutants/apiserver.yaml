@@ -191,7 +191,8 @@
   breaks: unknown fields are dropped without a warning
   by: [api/write/unknown-fields-are-warned-of-and-dropped]
   in: reference/apiserver/rest/body.cc
-  replace: call.warnings.insert(call.warnings.end(), strict.begin(), strict.end());
+  replace: call.warnings.push_back(std::move(warning));
+  with: (void)warning;
 - name: apiserver-dry-run-asks-nobody
   breaks: a dry run takes names that are taken and goes over quotas
   by: [api/write/dry-run-is-refused-like-the-write]
@@ -816,8 +817,7 @@
   breaks: fieldValidation=Ignore warns
   by: [api/write/ignore-validation-is-silent]
   in: reference/apiserver/rest/body.cc
-  replace: if (validation == FieldValidation::kWarn) {
-  with: '{'
+  replace: validation == FieldValidation::kIgnore ||
 - name: rbac-cluster-bindings-grant-nothing
   breaks: a ClusterRoleBinding of a user has no effect
   by: [auth/rbac/cluster-role-binding-grants-everywhere]

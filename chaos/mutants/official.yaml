@@ -117,3 +117,143 @@
   in: reference/apiserver/nodes/http_proxy.cc
   replace: else if (wanted->tls)
   with: else if (false)
+- name: selector-reads-no-status
+  breaks: field selectors see no value in the status of an object
+  by: [api/selector/fields-of-pods, api/selector/fields-of-other-kinds, api/selector/fields-of-replicasets]
+  in: reference/apiserver/rest/selection.cc
+  replace: if (field.label != label) continue;
+  with: if (field.label != label || label.starts_with("status.")) continue;
+- name: selector-prefers-the-reporter
+  breaks: the field selector source reads reportingComponent even if the event has a source
+  by: [api/selector/fields-of-events]
+  in: reference/apiserver/rest/selection.cc
+  replace: '&& value.empty() &&'
+  with: '&&'
+- name: selector-knows-no-reporter
+  breaks: the field selector source misses events that have only a reportingComponent
+  by: [api/selector/source-of-an-event-defaults-to-its-reporter]
+  in: reference/apiserver/rest/selection.cc
+  replace: return object["reportingComponent"].AsString();
+  with: return "";
+- name: distant-times-are-cut
+  breaks: a time before 1677 or after 2262 is moved to that limit
+  by: [api/forms/times-of-all-years-survive-each-encoding, api/forms/times-of-all-years-are-returned-in-utc]
+  in: reference/api/codecs/api_time.cc
+  replace: '*time == WallTime::max() || *time == WallTime::min()'
+  with: "false"
+- name: apply-overlooks-duplicate-keys
+  breaks: server-side apply accepts duplicate keys silently, whatever fieldValidation says
+  by: [api/write/duplicate-fields-are-found-in-each-form, api/custom/duplicate-fields-are-found-where-unknown-ones-are-kept]
+  in: reference/apiserver/rest/configuration.cc
+  function: ApiStatus CheckConfigurationKeys(
+  insert: if (!call.request.body.empty()) return {};
+- name: strict-errors-ignore-the-order-of-the-request
+  breaks: duplicate fields are reported before all unknown ones
+  by: [api/write/strict-validation-reports-fields-in-the-order-of-the-request]
+  in: reference/apiserver/rest/strict_errors.cc
+  replace: unknown.size() + duplicates.size() < 2
+  with: "true"
+- name: json-patch-misses-empty-fields
+  breaks: a JSON patch cannot refer to an empty field, such as the status of a new object
+  by: [api/kind/each-takes-json-patches-of-what-it-shows]
+  in: reference/apiserver/rest/object_patch.cc
+  replace: api::AsTyped(kind, current)
+  with: current
+- name: token-lacks-the-uid-of-the-node
+  breaks: the token of a pod has only the name of its node
+  by: [auth/token/of-a-pod-names-its-node]
+  in: reference/apiserver/endpoints/token_request.cc
+  replace: with_pod.With("node", node_)
+  with: with_pod.With("node", node_.Without("uid"))
+- name: token-outlives-its-node
+  breaks: a token that is bound to a Node stays valid after the Node is deleted
+  by: [auth/token/bound-to-a-node-dies-with-it]
+  in: reference/apiserver/auth/authn.cc
+  replace: need("Node", "", part["node"]);
+  with: "{}"
+- name: kubelet-erases-extended-resources
+  breaks: the kubelet removes the extended resources that others have added to its node
+  by: [nodes/extended-resources/are-advertised-and-consumed, nodes/extended-resources/are-freed-by-preemption]
+  in: reference/kubelet/node_status.cc
+  replace: capacity.is_object()
+  with: "false"
+- name: kubelet-overcommits-extended-resources
+  breaks: the kubelet admits a pod although an extended resource is used up
+  by: [nodes/extended-resources/are-checked-by-the-kubelet]
+  in: reference/kubelet/pods/admission.cc
+  replace: if (!own.contains(name))
+  with: if (name.empty())
+- name: logs-end-every-line
+  breaks: a line that a container has not ended gets a line end in its log
+  by: [pods/logs/add-no-line-end]
+  in: reference/kubelet/server/log_text.cc
+  replace: if (ends) out += '\n';
+  with: out += '\n';
+# With `conform --messages any`, no behaviour may fail for this one. Text that a test supplies has no spaces.
+- name: messages-are-reworded
+  breaks: each error, warning, condition and event has other words, as it may in a later release
+  by: [api/object/stale-update-conflicts-and-changes-nothing]
+  changes:
+    - in: reference/api/api_status.cc
+      replace: members.push_back({Key(key), Value(text)});
+      with: |-
+        {
+          std::string other(text);
+          for (char& c : other) c = c == ' ' && key == "message" ? '_' : c;
+          members.push_back({Key(key), Value(other)});
+        }
+    - in: reference/apiserver/rest/call.cc
+      replace: headers.Add("warning", WarningHeader(shown));
+      with: |-
+        std::string other(shown);
+        std::ranges::replace(other, ' ', '_');
+        headers.Add("warning", WarningHeader(other));
+    - in: reference/apiserver/rest/write_steps.cc
+      function: ApiResult<Value> WithAddress(
+      insert: |-
+        const auto reworded = [](const auto& self, const Value& value) -> Value {
+          std::vector<Value> items;
+          for (const Value& item : value.items()) items.push_back(self(self, item));
+          Value made = items.empty() ? value : Value::Array(std::move(items));
+          for (const api::Member& member : value.members()) {
+            const std::string_view key = member.key.text();
+            std::string other = member.value.str();
+            for (char& c : other) c = c == ' ' ? '_' : c;
+            if (key == "terminated" || key == "spec" || key == "metadata") continue;
+            made = made.With(key, key == "message" || key == "note" ? Value(other) : self(self, member.value));
+          }
+          return made;
+        };
+        // The namespace controller writes its conditions until it reads them back unchanged.
+        if (call.user.name != "kubernetes-admin" && object["kind"] != Value("Namespace")) {
+          const Value other = reworded(reworded, object);
+          if (other != object) return WithAddress(call, other);
+        }
+- name: kubelet-reports-a-half-replaced-container
+  breaks: a pod is not ready between the containers of its old and its new image
+  by: [pods/image/a-new-one-leaves-the-pod-ready]
+  in: reference/kubelet/runner/pod_status_writer.cc
+  replace: 'if (pod_.worker.IsReplacingContainer()) return;'
+- name: custom-metadata-has-no-description
+  breaks: the published schema of a custom resource does not describe its metadata
+  by: [api/custom/published-schemas-describe-type-and-metadata]
+  in: reference/api/openapi/custom_kind_schema.cc
+  replace: 'metadata.With("description", "Standard object''s metadata.")'
+  with: 'metadata'
+- name: mutations-may-have-any-type
+  breaks: a mutation is accepted although its expression cannot yield a patch
+  by: [api/policy/mutations-must-have-their-type]
+  in: reference/apiserver/admission/policy_program.cc
+  replace: 'type.ToString() == wanted'
+  with: '!wanted.empty()'
+- name: ended-pods-use-their-claims
+  breaks: a claim never becomes Unused while a pod that has ended refers to it
+  by: [storage/claim/says-whether-it-is-unused]
+  in: reference/controllers/storage_protection.cc
+  replace: '!pod.HasEnded() &&'
+- name: revisions-lack-empty-fields
+  breaks: a ControllerRevision lacks the empty fields of its template, so kubectl takes the two for different
+  by: [apps/statefulset/returns-to-an-old-revision, apps/daemonset/returns-to-an-old-revision]
+  in: reference/controllers/framework/revisions.cc
+  replace: 'PatchTo(AsWrittenByGo(owner.Template()))'
+  with: 'PatchTo(owner.Template())'

@@ -17,9 +17,13 @@
 - name: resize-ignores-the-nodes-size
   breaks: a container gets more than its node has
   by: [pods/resize/too-much-for-the-node-is-infeasible]
-  in: reference/kubelet/pods/resize.cc
-  before: if (alone) return ResizeTrouble
-  insert: if (alone) return std::nullopt;
+  changes:
+    - in: reference/kubelet/pods/resize.cc
+      before: if (alone) return ResizeTrouble
+      insert: if (alone) return std::nullopt;
+    - in: reference/apiserver/kinds/core/pod/pod_resize.cc
+      replace: if (shortages.empty()) return {};
+      with: return {};
 - name: resize-ignores-other-pods
   breaks: a container gets what another pod has
   by: [pods/resize/waits-for-room]

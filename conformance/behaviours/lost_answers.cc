@@ -18,9 +18,8 @@ void AwaitEvent(Context& t, const Value& object, std::string_view reason, std::s
   const std::string wanted = "an event " + std::string(reason) + (words.empty() ? "" : ": " + std::string(words));
   try {
     t.Eventually(wanted, [&] {
-      return std::ranges::any_of(EventsAbout(t, object, reason), [&](const Value& event) {
-        return event["message"].AsString().find(words) != std::string_view::npos;
-      });
+      return std::ranges::any_of(EventsAbout(t, object, reason),
+                                 [&](const Value& event) { return t.Says(event["message"].AsString(), words); });
     });
   } catch (const TestEnd& end) {
     if (end.kind == TestEnd::Kind::kFailed && t.UnderFaults()) t.Inconclusive("a fault may have prevented " + wanted);

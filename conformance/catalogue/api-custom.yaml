@@ -316,3 +316,24 @@
   when: it is created
   then: it is accepted
   runs_on: [sim, process, remote]
+- id: api/custom/duplicate-fields-are-found-where-unknown-ones-are-kept
+  level: must
+  source: ["https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation"]
+  given: a custom resource with a duplicate key in a field that preserves unknown fields
+  when: it is sent as JSON, as YAML, as a merge patch and by server-side apply
+  then: Strict rejects the request, Warn accepts it with a warning, and Ignore accepts it silently; the last value is kept
+  runs_on: [sim, process, remote]
+- id: api/custom/definitions-take-any-condition
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/test/e2e/apimachinery/custom_resource_definition.go"]
+  given: a CRD
+  when: a condition with only a message is added to its status
+  then: it is accepted
+  runs_on: [sim, process, remote]
+- id: api/custom/published-schemas-describe-type-and-metadata
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/test/e2e/apimachinery/crd_publish_openapi.go"]
+  given: a CRD whose schema has only a spec
+  when: its OpenAPI document is read, as kubectl explain does
+  then: apiVersion, metadata and the fields of the metadata have descriptions
+  runs_on: [sim, process, remote]

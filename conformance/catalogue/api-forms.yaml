@@ -84,3 +84,17 @@
   when: it is created with an Accept header for a Table, first alone and then with JSON as a fallback
   then: the first request is rejected with 406, and the second returns the review as JSON
   runs_on: [sim, process, remote]
+- id: api/forms/times-of-all-years-survive-each-encoding
+  level: must
+  source: ["https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/apis/meta/v1/generated.proto"]
+  given: timestamps from the year 1 to the year 9999, with and without microseconds
+  when: they are written and read as JSON and as Protobuf
+  then: each is returned unchanged
+  runs_on: [sim, process, remote]
+- id: api/forms/times-of-all-years-are-returned-in-utc
+  level: must
+  source: ["https://github.com/kubernetes/apimachinery/blob/v0.37.3/pkg/apis/meta/v1/micro_time.go"]
+  given: timestamps of the years 1000, 2025 and 3000 with a time zone
+  when: they are written
+  then: each is returned in UTC
+  runs_on: [sim, process, remote]

@@ -113,3 +113,10 @@
   then: every request succeeds, and its effect is visible to later requests
   needs: [disruption]
   runs_on: [sim, process, remote]
+- id: api/kind/each-takes-json-patches-of-what-it-shows
+  level: must
+  source: ["https://kubernetes.io/docs/reference/using-api/api-concepts/#patch-and-apply", "https://www.rfc-editor.org/rfc/rfc6902"]
+  given: an object of every kind
+  when: a JSON patch tests every value that a read has returned, and adds a label or a field of the status
+  then: the patch applies, also below an empty status
+  runs_on: [sim, process, remote]

@@ -145,3 +145,11 @@
   when: that ConfigMap is deleted as part of a collection
   then: the policy does not match, because the request has no name
   runs_on: [sim, process, remote]
+- id: api/policy/mutations-must-have-their-type
+  level: must
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/admissionregistration/validation/validation.go"]
+  since: "1.36"
+  given: MutatingAdmissionPolicies whose expressions have various static types
+  when: they are created
+  then: only a list of JSONPatch, or an Object for an apply configuration, is accepted; dyn and an empty list are not
+  runs_on: [sim, process, remote]

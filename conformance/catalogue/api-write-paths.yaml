@@ -207,3 +207,17 @@
   then: the eviction is rejected only with an empty or matching selector
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+- id: api/write/duplicate-fields-are-found-in-each-form
+  level: must
+  source: ["https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation"]
+  given: a ConfigMap with a duplicate key
+  when: it is sent as JSON, as YAML, as a merge patch and by server-side apply
+  then: Strict rejects the request, Warn accepts it with a warning, and Ignore accepts it silently; the last value is kept
+  runs_on: [sim, process, remote]
+- id: api/write/strict-validation-reports-fields-in-the-order-of-the-request
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/test/e2e/apimachinery/field_validation.go"]
+  given: an object with unknown and duplicate fields
+  when: it is created with fieldValidation=Strict
+  then: the error lists each field once, in the order of the request, and nothing inside an unknown field
+  runs_on: [sim, process, remote]

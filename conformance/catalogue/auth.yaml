@@ -338,3 +338,21 @@
   then: a kubelet can change the status and unrestricted labels of its own Node, and the status of its own pods; everything else is rejected with 403
   needs: [identities, disruption]
   runs_on: [sim, process, remote]
+- id: auth/token/of-a-pod-names-its-node
+  level: must
+  source: ["https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#additional-metadata-in-pod-bound-tokens"]
+  since: "1.30"
+  given: a token that is bound to a scheduled pod
+  when: it is reviewed
+  then: the user's extra information has the names and UIDs of the pod and of its node
+  needs: [registered-nodes>=1]
+  runs_on: [sim, process, remote]
+- id: auth/token/bound-to-a-node-dies-with-it
+  level: must
+  source: ["https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#bound-service-account-tokens"]
+  since: "1.31"
+  given: a token that is bound to a Node
+  when: the Node is deleted
+  then: the token, which named the node until then, is rejected
+  needs: [disruption]
+  runs_on: [sim, process, remote]

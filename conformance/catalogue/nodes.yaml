@@ -333,3 +333,27 @@
   then: the pod stays, and an event TaintManagerEviction reports the cancellation
   needs: [disruption]
   runs_on: [sim, process, remote]
+- id: nodes/extended-resources/are-advertised-and-consumed
+  level: must
+  source: ["https://kubernetes.io/docs/tasks/administer-cluster/extended-resource-node/", "https://kubernetes.io/docs/tasks/configure-pod-container/extended-resource/"]
+  given: a node with a kubelet, to whose capacity a client has added two units of an extended resource
+  when: two pods ask for both units, and the resource is removed afterwards
+  then: the resource becomes allocatable, the second pod runs only after the first is deleted, and the resource disappears again
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
+- id: nodes/extended-resources/are-freed-by-preemption
+  level: must
+  source: ["https://kubernetes.io/docs/tasks/administer-cluster/extended-resource-node/", "https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#preemption"]
+  given: a node with a kubelet, to whose capacity a client has added two units of an extended resource, and a pod that holds both
+  when: a pod of higher priority asks for them
+  then: the first pod is preempted, and the second runs
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
+- id: nodes/extended-resources/are-checked-by-the-kubelet
+  level: must
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/lifecycle/predicate.go"]
+  given: a node with a kubelet, to whose capacity a client has added two units of an extended resource, and a pod that holds both
+  when: another pod asks for them and names the node in nodeName
+  then: the kubelet fails that pod with the reason OutOf and the name of the resource
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]

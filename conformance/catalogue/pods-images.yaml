@@ -78,3 +78,11 @@
   then: the container is restarted without waiting for the back-off delay
   needs: [nodes>=1, fast-time]
   runs_on: [sim, process, remote]
+- id: pods/image/a-new-one-leaves-the-pod-ready
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kuberuntime/kuberuntime_manager.go"]
+  given: a ready pod without probes
+  when: its container gets another image that the node has
+  then: no status says that the pod is not ready, because the kubelet replaces the container in one step
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]

@@ -48,3 +48,11 @@
   then: each request is rejected with 422
   needs: [nodes>=1, logs]
   runs_on: [sim, process, remote]
+- id: pods/logs/add-no-line-end
+  level: must
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/test/e2e/common/node/runtime.go"]
+  given: a container whose last line has no line end, with terminationMessagePolicy FallbackToLogsOnError
+  when: it fails
+  then: its log and its termination message are exactly what it wrote
+  needs: [nodes>=1, logs]
+  runs_on: [sim, process, remote]

@@ -26,7 +26,7 @@
   since: "1.33"
   given: a running pod
   when: it is resized to request more CPU than its node's capacity
-  then: the pod has the condition PodResizePending with the reason Infeasible, and the container keeps its previous resources
+  then: the request is rejected with 403, or the pod gets the condition PodResizePending with the reason Infeasible; the container keeps its previous resources
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 

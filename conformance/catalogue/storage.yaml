@@ -260,3 +260,11 @@
   then: the claim gets the event WaitForPodScheduled, which names the pod
   needs: [disruption]
   runs_on: [sim, process, remote]
+- id: storage/claim/says-whether-it-is-unused
+  level: must
+  source: ["https://github.com/kubernetes/api/blob/v0.37.3/core/v1/types.go"]
+  since: "1.37"
+  given: a claim
+  when: a pod that refers to it is created, stays without a node, and ends
+  then: its condition Unused is True, then False, and then True again
+  runs_on: [sim, process, remote]

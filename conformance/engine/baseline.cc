@@ -44,7 +44,8 @@ bool IsDeselected(const TestResult& result) {
 std::string_view OwnMessage(const TestResult& result) {
   std::string_view message = result.message;
   ConsumePrefix(message, kAsInBaseline);
-  if (message.starts_with(conformance::kKnownUntil) || message.starts_with(conformance::kNoLongerTolerated)) {
+  if (message.starts_with(conformance::kKnown) || message.starts_with(conformance::kKnownUntil) ||
+      message.starts_with(conformance::kNoLongerTolerated)) {
     message.remove_prefix(message.find('\n') + 1);  // npos + 1 is 0
   }
   return message;

@@ -57,6 +57,8 @@ int64_t Needed(const Entry& entry, std::string_view capability) {
 PlannedJob Plan::At(size_t index) const {
   PlannedJob planned = jobs[index % jobs.size()];
   planned.job = MakeJob(*planned.host, planned.job.behaviour, planned.job.seed + index / jobs.size());
+  planned.job.exact_messages = exact_messages;
+  if (exact_messages) planned.job.recipe += *exact_messages ? " --messages exact" : " --messages any";
   return planned;
 }
 

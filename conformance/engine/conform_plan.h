@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,7 @@ struct Plan {
 
   std::vector<PlannedJob> jobs;  // of the first seed
   int seeds = 1;
+  std::optional<bool> exact_messages;  // of all jobs
   // Not applicable, or without a test: results that need no run.
   std::vector<reports::TestResult> settled;
 };

@@ -34,12 +34,13 @@ template <typename Concerns>
 void MixIn(std::vector<KnownDeviation>& known, const std::string& version, const Concerns& concerns) {
   const std::vector<KnownDeviation> others = conformance::BuiltinDeviations(version);
   for (KnownDeviation& bug : known) {
-    if (concerns(bug) && std::ranges::count(others, bug.id, &KnownDeviation::id) == 0) bug.may_pass = true;
+    if (concerns(bug) && std::ranges::count(others, bug.id, &KnownDeviation::id) == 0)
+      bug.pass = KnownDeviation::Pass::kUsual;
   }
   for (const KnownDeviation& bug : others) {
     if (!concerns(bug) || std::ranges::count(known, bug.id, &KnownDeviation::id) > 0) continue;
     known.push_back(bug);
-    known.back().may_pass = true;
+    known.back().pass = KnownDeviation::Pass::kUsual;
   }
 }
 

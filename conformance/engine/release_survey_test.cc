@@ -52,7 +52,8 @@ TEST(ClusterRelease, ToleratesTheBugsOfAnEmulatedReleaseWithoutRequiringThem) {
   const std::vector<KnownDeviation> mixed = ClusterRelease("v1.34.3 serving 1.31 at h", {}).KnownBugs();
   EXPECT_GT(mixed.size(), own.size());
   for (const KnownDeviation& bug : mixed) {
-    EXPECT_TRUE(bug.may_pass || std::ranges::count(own, bug.id, &KnownDeviation::id) > 0) << bug.id;
+    EXPECT_TRUE(bug.pass == KnownDeviation::Pass::kUsual || std::ranges::count(own, bug.id, &KnownDeviation::id) > 0)
+        << bug.id;
   }
   EXPECT_EQ(ClusterRelease("v1.34.3 at h", {"v1.34.3"}).KnownBugs().size(), own.size());
 }

@@ -4,226 +4,189 @@
 # deletion. The garbage collector then keeps the old owner in its graph until the controller manager restarts. The test
 # passes if the deletion still arrives through the old watch, or if the controller manager loses its Lease and restarts.
 - id: apps/replicaset/recreated-while-the-watch-was-lost
-  target: "1.32, 1.33, 1.34"
+  target: "1.32-"
   seen: "1.32.3 and 1.34.3 if the controller manager keeps its Lease"
   reason: "the garbage collector takes the new ReplicaSet for an update, and never deletes the pods of the old one"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/garbagecollector/graph_builder.go#L197
-  expires: "2027-12-31"
 - id: apps/deployment/recreated-while-the-watch-was-lost
-  target: "1.32, 1.33, 1.34"
+  target: "1.32-"
   seen: "1.34.3 if the controller manager keeps its Lease"
   reason: "the garbage collector takes the new Deployment for an update, and never deletes the ReplicaSet of the old one"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/garbagecollector/graph_builder.go#L197
-  expires: "2027-12-31"
 - id: gc/owner/recreated-while-the-watch-was-lost
-  target: "1.32, 1.33, 1.34"
+  target: "1.32-"
   seen: "1.34.3 if the controller manager keeps its Lease"
   reason: "the garbage collector takes the new owner for an update, and never deletes the dependents of the old one"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/garbagecollector/graph_builder.go#L197
-  expires: "2027-12-31"
 # To reproduce it, create 40 Nodes that are Ready and have no kubelet in a cluster without other nodes, and wait 80 s. It
 # takes a few attempts, because the taint must be added in the same pass that finds the last node to be silent.
 - id: nodes/failure/pods-stay-when-all-nodes-are-silent
-  target: "1.30, 1.31, 1.32, 1.33, 1.34"
+  target: "1.30-"
   seen: "1.34.3 at times"
   reason: "the controller removes only the taints that it saw at the start of its pass, so one node stays tainted"
   link: https://github.com/kubernetes/kubernetes/issues/111385
-  expires: "2027-12-31"
 # A target below that names a whole series includes patch releases that may have a backport of the fix.
 - id: apps/deployment/may-have-the-longest-name
-  target: "1.29, 1.30, 1.31, 1.32, 1.33"
+  target: "1.29-1.33"
   seen: "1.30.3, 1.32.3"
   reason: "the name of the ReplicaSet is too long, so it is never created"
   link: https://github.com/kubernetes/kubernetes/issues/116447
-  expires: "2027-12-31"
 - id: apps/daemonset/may-have-the-longest-name
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.29-"
   seen: "1.30.3, 1.34.3"
   reason: "the name of the ControllerRevision is too long, so no pod is created"
   link: https://github.com/kubernetes/kubernetes/blob/05c351a9037bd79bf88c56171a951c3097b658da/pkg/controller/daemon/update.go
-  expires: "2027-12-31"
 - id: apps/statefulset/may-have-a-long-name
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.29-"
   seen: "1.30.3, 1.34.3"
   reason: "the label controller-revision-hash is too long, so no pod is created"
   link: https://github.com/kubernetes/kubernetes/issues/64023
-  expires: "2027-12-31"
 - id: apps/replicaset/counts-a-pod-as-available-on-time
-  target: "1.29, 1.30, 1.31, 1.32, 1.33"
+  target: "1.29-1.33"
   seen: "1.30.3 unless the controller is more than five seconds late"
   reason: "the controller waits for the whole of minReadySeconds again"
   link: https://github.com/kubernetes/kubernetes/pull/132121
-  expires: "2027-12-31"
 - id: apps/statefulset/counts-a-pod-as-available-on-time
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35"
+  target: "1.29-1.35"
   seen: "1.30.3 and 1.34.3 unless the controller is more than five seconds late"
   reason: "the controller waits for the whole of minReadySeconds again"
   link: https://github.com/kubernetes/kubernetes/pull/135428
-  expires: "2027-12-31"
 - id: apps/daemonset/unready-old-pods-count-as-unavailable
-  target: "1.29, 1.30"
+  target: "1.29-1.30"
   seen: "1.30.3"
   reason: "unready old pods do not count against maxUnavailable, so available pods are deleted too"
   link: https://github.com/kubernetes/kubernetes/issues/123232
-  expires: "2027-12-31"
 - id: apps/statefulset/a-negative-history-limit-keeps-all-revisions
   target: "1.29.0-1.29.12, 1.30.0-1.30.8, 1.31.0-1.31.4, 1.32.0"
   seen: "1.30.3"
   reason: "the controller manager crashes"
   link: https://github.com/kubernetes/kubernetes/issues/129018
-  expires: "2027-12-31"
 - id: apps/statefulset/an-update-on-delete-completes
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36"
+  target: "1.29-1.36"
   seen: "1.30.3, 1.34.3"
   reason: "currentRevision is never updated with the strategy OnDelete"
   link: https://github.com/kubernetes/kubernetes/pull/136833
-  expires: "2027-12-31"
 - id: apps/statefulset/refuses-an-empty-claim-template
-  target: "1.29, 1.30, 1.31, 1.32, 1.33"
+  target: "1.29-1.33"
   seen: "1.30.3, 1.32.3"
   reason: "the StatefulSet is accepted, but the claims that its controller creates are refused"
   link: https://github.com/kubernetes/kubernetes/issues/51306
-  expires: "2027-12-31"
 - id: apps/statefulset/leaves-claims-of-another-controller
-  target: "1.29, 1.30"
+  target: "1.29-1.30"
   seen: "1.30.3"
   reason: "the StatefulSet adds itself to the owners of a claim that has another controller"
   link: https://github.com/kubernetes/kubernetes/pull/122499
-  expires: "2027-12-31"
 - id: batch/job/without-completions-completes-while-suspended
   target: "1.32.0-1.32.6, 1.33.0-1.33.2"
   seen: "1.32.3"
   reason: "the API server refuses the controller's status, because the Job has no start time"
   link: https://github.com/kubernetes/kubernetes/issues/132144
-  expires: "2027-12-31"
 - id: batch/job/reports-status-during-its-back-off
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36"
+  target: "1.29-1.36"
   seen: "1.29.4, 1.30.3, 1.32.3, 1.34.3"
   reason: "the controller reports no active pods during the back-off, and since 1.32 that status is refused"
   link: https://github.com/kubernetes/kubernetes/issues/139428
-  expires: "2027-12-31"
 - id: batch/job/leaves-its-finalizer-on-pods-of-other-kinds
-  target: "1.29, 1.30"
+  target: "1.29-1.30"
   seen: "1.30.3"
   reason: "the Job controller removes the finalizer from every deleted pod that has no Job"
   link: https://github.com/kubernetes/kubernetes/pull/124798
-  expires: "2027-12-31"
 - id: batch/cronjob/records-a-job-that-already-exists
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36"
+  target: "1.29-1.36"
   seen: "1.29.4, 1.30.3, 1.34.3"
   reason: "the controller requests the existing Job without a namespace, and never records it"
   link: https://github.com/kubernetes/kubernetes/pull/136920
-  expires: "2027-12-31"
 - id: storage/volume/of-a-driver-waits-for-it-when-released
   target: "1.29, 1.30.0-1.30.2"
   seen: "1.29.4"
   reason: "the controller sets the phase Failed, because the volume was not provisioned dynamically"
   link: https://github.com/kubernetes/kubernetes/pull/125767
-  expires: "2027-12-31"
 - id: services/slices/know-the-ports-of-sidecars
-  target: "1.29, 1.30, 1.31, 1.32"
+  target: "1.29-1.32"
   seen: "1.30.3, 1.32.3"
   reason: "named ports are not looked up in sidecars"
   link: https://github.com/kubernetes/kubernetes/issues/128850
-  expires: "2027-12-31"
 - id: services/slices/edits-of-mirrored-ones-are-undone
-  target: "1.29, 1.30"
+  target: "1.29-1.30"
   seen: "1.30.3"
   reason: "a mirrored EndpointSlice is not reconciled when it is modified"
   link: https://github.com/kubernetes/kubernetes/pull/124131
-  expires: "2027-12-31"
 - id: services/slices/mirror-endpoints-recreated-while-the-controller-was-away
-  target: "1.29, 1.30"
+  target: "1.29-1.30"
   seen: "1.30.3 unless the garbage collector starts first"
   reason: "the controller keeps the EndpointSlice of the old Endpoints, and misses its deletion"
   link: https://github.com/kubernetes/kubernetes/issues/125354
-  expires: "2027-12-31"
 - id: autoscaling/replicas/reach-the-maximum-for-a-huge-value
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34"
+  target: "1.29-1.34"
   seen: "1.30.3 and 1.34.3 on amd64"
   reason: "the replica count overflows, and the workload is scaled to its minimum"
   link: https://github.com/kubernetes/kubernetes/pull/126979
-  expires: "2027-12-31"
 - id: apps/replicaset/needs-no-labels-for-its-pods
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.29-"
   seen: "1.30.3, 1.32.3, 1.34.3"
   reason: "the API server accepts the template, but the controller creates no pod without labels"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/controller_utils.go
-  expires: "2027-12-31"
 - id: autoscaling/status/a-repeated-refusal-keeps-the-transition-time
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.29-"
   seen: "1.30.3, 1.32.3, 1.34.3"
   reason: "each sync sets the condition to True in memory before it sets it to False again"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/podautoscaler/horizontal.go
-  expires: "2027-12-31"
 - id: autoscaling/replicas/reach-the-maximum-for-a-huge-average
-  target: "1.29, 1.30, 1.31, 1.32, 1.33"
+  target: "1.29-1.33"
   seen: "1.30.3 and 1.32.3 on amd64"
   reason: "the replica count overflows, and the workload is scaled to its minimum"
   link: https://github.com/kubernetes/kubernetes/pull/127050
-  expires: "2027-12-31"
 - id: api/policy/checks-types-of-a-schema-with-any-properties
-  target: "1.30, 1.31, 1.32, 1.33, 1.34"
+  target: "1.30-1.34"
   seen: "1.30.3, 1.34.3"
   reason: "the controller manager crashes while it checks the types of the policy"
   link: https://github.com/kubernetes/kubernetes/issues/135145
-  expires: "2027-12-31"
 - id: gc/delete/orphan-leaves-dependents-of-a-new-kind
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.29-"
   seen: "1.30.3 and 1.34.3 unless the garbage collector discovers the kind in time"
   reason: "the garbage collector orphans only the dependents that it has seen, and later deletes the others"
   link: https://github.com/kubernetes/kubernetes/issues/26120
-  expires: "2027-12-31"
 - id: apps/daemonset/status-follows-a-new-taint
-  target: "1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.33-"
   reason: "a new NoSchedule taint causes no sync, although a new node of another test can hide this"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/daemon/daemon_controller.go
-  expires: "2027-12-31"
 - id: nodes/failure/pods-become-unready-after-a-controller-restart
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34"
+  target: "1.29-"
   seen: "1.29.4, 1.34.3"
   reason: "a restarted controller skips the pods of a node that is already not ready"
   link: https://github.com/kubernetes/kubernetes/issues/135205
-  expires: "2027-12-31"
 - id: nodes/failure/pods-become-unready-when-a-failed-node-falls-silent
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.29-"
   seen: "1.30.3, 1.34.3"
   reason: "the controller marks the pods only if the node was ready before it fell silent"
   link: https://github.com/kubernetes/kubernetes/issues/112733
-  expires: "2027-12-31"
 - id: services/slices/one-that-loses-its-labels-is-replaced
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.29-"
   seen: "1.30.3, 1.34.3"
   reason: "the controller waits for its cache to show the slice again, and never updates the Service"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/endpointslice/util/endpointslice_tracker.go
-  expires: "2027-12-31"
 - id: services/slices/follow-the-zone-of-a-node
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.29-"
   seen: "1.30.3, 1.34.3"
   reason: "a change of a node causes no sync of a Service without topology hints"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/endpointslice/endpointslice_controller.go
-  expires: "2027-12-31"
 - id: scheduling/devices/a-deleted-claim-of-a-pending-pod-is-made-again
-  target: "1.34, 1.35, 1.36, 1.37"
+  target: "1.34-"
   seen: "1.34.3"
   reason: "the deletion of a claim causes no sync of its pending pod"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/resourceclaim/controller.go
-  expires: "2027-12-31"
 - id: apps/statefulset/a-deleted-revision-is-made-again
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.29-"
   seen: "1.30.3, 1.34.3"
   reason: "the controller does not watch for changes of ControllerRevisions"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/statefulset/stateful_set.go
-  expires: "2027-12-31"
 - id: pods/budget/notices-a-pod-that-leaves-its-selector
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.29-"
   seen: "1.30.3, 1.32.3, 1.34.3"
   reason: "an update of a pod causes a sync only of the budget that selects its new labels"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/disruption/disruption.go
-  expires: "2027-12-31"
 - id: apps/statefulset/ordinals-do-not-overflow
-  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  target: "1.29-"
   seen: "1.30.3, 1.32.3, 1.34.3"
   reason: "the controller reads the second ordinal as -1, so its pod is refused"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/statefulset/stateful_set_utils.go
-  expires: "2027-12-31"

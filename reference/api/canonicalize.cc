@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "reference/api/canonical_field.h"
+#include "reference/api/codecs/api_time.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/custom_schema.h"
 #include "reference/api/object_rules.h"
@@ -28,10 +29,6 @@ std::optional<Value> CanonicalBase64(const Value& text) {
   if (!bytes || (padding > 0 && bytes->size() < 3) || digits.ends_with('=')) return std::nullopt;
   return Base64Encode(bytes->substr(0, bytes->size() - padding));
 }
-
-// Go's zero time, which stands for none and which Go itself writes as null.
-constexpr std::string_view kNoTime = "0001-01-01T00:00:00Z";
-constexpr std::string_view kNoMicroTime = "0001-01-01T00:00:00.000000Z";
 
 std::string_view TypeName(const Value& value) {
   switch (value.type()) {
@@ -303,18 +300,17 @@ class Canonicalizer {
 
   std::optional<Value> Instant(const Field& field, const Value& value, const PathNode& path) {
     const bool is_micro = field.type == FieldType::kMicroTime;
-    Result<WallTime> time = ParseRfc3339(value.AsString());
-    if (!time.ok()) return Mismatch("RFC 3339 time", value, path);
+    const std::optional<ApiTime> time = ApiTime::Parse(value.AsString());
+    if (!time) return Mismatch("RFC 3339 time", value, path);
     if (is_micro && !HasMicroseconds(value.AsString())) return Mismatch("time with microseconds", value, path);
-    if (value.AsString() == (is_micro ? kNoMicroTime : kNoTime)) return std::nullopt;
-    // What lies too far away to be computed with stays as it is written.
-    if (*time == WallTime::max() || *time == WallTime::min()) return value;
+    if (time->IsZero()) return std::nullopt;
+    if (!time->HasText()) return value;  // in UTC
     // The zone is Z, the hour has two digits, and the fraction of a second those that it must have.
     const std::string_view given = value.AsString();
     const bool canonical =
         given.back() == 'Z' && (is_micro ? given.size() == 27 && given[19] == '.' : given.size() == 20);
     if (canonical) return value;
-    std::string text = is_micro ? FormatRfc3339Micro(*time) : FormatRfc3339(*time);
+    std::string text = is_micro ? time->MicroText() : time->Text();
     return text == value.AsString() ? value : Value(text);
   }
 

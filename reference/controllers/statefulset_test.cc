@@ -149,7 +149,9 @@ TEST_F(StatefulSetTest, RecordsEachTemplate) {
   EXPECT_THAT(Texts(plan), ElementsAre("create controllerrevisions db-" + hash));
   const Value& revision = plan.writes[0].body;
   EXPECT_EQ(revision["revision"], Value(2));
-  EXPECT_EQ(revision["data"], Obj({{"spec", Obj({{"template", Template("two").With("$patch", "replace")}})}}));
+  EXPECT_EQ(revision["data"]["spec"]["template"]["spec"]["containers"][0],
+            Template("two")["spec"]["containers"][0].With("resources", Value::EmptyObject()));
+  EXPECT_EQ(revision["data"]["spec"]["template"]["$patch"], Value("replace"));
   EXPECT_EQ(revision["metadata"]["labels"], Labels().With("controller.kubernetes.io/hash", hash));
   EXPECT_EQ(revision["metadata"]["annotations"], Set()["metadata"]["annotations"]);
   // Somebody else has the name.

@@ -1,4 +1,5 @@
-// Finalizers of claims and volumes: what is in use stays, marked as Terminating, until it no longer is.
+// Finalizers of claims and volumes: what is in use stays, marked as Terminating, until it no longer is. Also
+// the condition Unused of claims.
 // Source: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#storage-object-in-use-protection
 #include <algorithm>
 
@@ -7,6 +8,7 @@
 #include "reference/api/views/storage.h"
 #include "reference/client/resources.h"
 #include "reference/controllers/all.h"
+#include "reference/controllers/framework/conditions.h"
 #include "reference/controllers/framework/finalizers.h"
 
 namespace kp::controllers {
@@ -62,6 +64,17 @@ Write Protect(const client::Resource& resource, const api::MetadataView& object,
   return Write::Update(client::RefTo(resource, next), next);
 }
 
+// A pod counts from its creation until it ends, also while it has no node.
+Value WithUnusedCondition(const Value& conditions, const std::vector<PodView>& pods, const api::MetadataView& claim,
+                          WallTime now) {
+  const bool is_used =
+      std::ranges::any_of(pods, [&](const PodView& pod) { return !pod.HasEnded() && HoldsClaim(pod, claim); });
+  return WithCondition(
+      conditions,
+      is_used ? NewCondition("Unused", "False", "PodUsingPVC", "A pod is currently referencing this PVC", now)
+              : NewCondition("Unused", "True", "NoPodsUsingPVC", "No pods are currently referencing this PVC", now));
+}
+
 Wake WakeEndingOrWithout(std::string_view finalizer) {
   return [finalizer](const Change& change, const ClusterView& view, Keys& keys) {
     const api::MetadataView object(change.now);
@@ -72,18 +85,22 @@ Wake WakeEndingOrWithout(std::string_view finalizer) {
 class ClaimProtection : public Controller {
  public:
   std::string_view name() const override { return "persistentvolumeclaim-protection"; }
-  std::vector<Watch> watches() const override {
-    return {{kPersistentVolumeClaims, WakeEndingOrWithout(kClaimFinalizer)}, {kPods, WakeClaims}};
-  }
+  std::vector<Watch> watches() const override { return {{kPersistentVolumeClaims, WakeItself}, {kPods, WakeClaims}}; }
 
-  Plan Reconcile(const ClusterView& view, const std::string& key, WallTime) const override {
+  Plan Reconcile(const ClusterView& view, const std::string& key, WallTime now) const override {
     Plan plan;
     const api::PersistentVolumeClaimView claim(view.Get(kPersistentVolumeClaims, key));
     if (IsUnprotected(claim, kClaimFinalizer))
       plan.writes.push_back(Protect(kPersistentVolumeClaims, claim, kClaimFinalizer));
-    if (!claim.IsBeingDeleted() || !claim.HasFinalizer(kClaimFinalizer)) return plan;
+    if (!claim.HasFinalizer(kClaimFinalizer)) return plan;
     const auto [ns, name] = client::SplitKey(key);
     const std::vector<PodView> pods = view.List<PodView>(kPods, ns);
+    if (!claim.IsBeingDeleted()) {
+      const Value& status = claim.object()["status"];
+      const Value conditions = WithUnusedCondition(status["conditions"], pods, claim, now);
+      plan.SetStatus(kPersistentVolumeClaims, claim.object(), status.With("conditions", conditions));
+      return plan;
+    }
     if (IsUsed(pods, claim)) return plan;
     plan.guards = {NoOthers(pods, ns, name)};
     plan.writes.push_back(RemoveFinalizer(kPersistentVolumeClaims, claim.object(), kClaimFinalizer));

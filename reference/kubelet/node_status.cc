@@ -29,10 +29,12 @@ constexpr PressureTexts kPressureTexts[] = {
     {Pressure::kProcesses, "KubeletHasInsufficientPID", "kubelet has insufficient PID available",
      "KubeletHasSufficientPID", "kubelet has sufficient PID available"}};
 
-Value ResourceList(const NodeOptions& options) {
-  std::vector<api::Member> list;
-  for (const auto& [name, amount] : options.resources) list.push_back({api::Key(name), Value(amount)});
-  return Value::Object(std::move(list));
+// Others advertise extended resources by adding them to the capacity.
+// Source: kubernetes pkg/kubelet/nodestatus/setters.go, MachineInfo.
+Value ResourceList(const Value& capacity, const NodeOptions& options) {
+  Value list = capacity.is_object() ? capacity : Value::EmptyObject();
+  for (const auto& [name, amount] : options.resources) list = list.With(name, amount);
+  return list;
 }
 
 Value Condition(const Value& before, std::string_view type, bool holds, std::string_view reason,
@@ -90,7 +92,7 @@ Value NodeStatus(const Value& node, const NodeOptions& options, const std::strin
     const auto is_same = [&condition](const Value& own) { return own["type"] == condition["type"]; };
     if (std::ranges::none_of(conditions, is_same)) conditions.push_back(condition);
   }
-  Value resources = ResourceList(options);
+  Value resources = ResourceList(node["status"]["capacity"], options);
   std::vector<Value> addresses = {Obj({{"type", "InternalIP"}, {"address", options.ip}}),
                                   Obj({{"type", "Hostname"}, {"address", options.name}})};
   if (!options.second_ip.empty()) {
@@ -117,6 +119,11 @@ Value NodeStatus(const Value& node, const NodeOptions& options, const std::strin
                                 {"machineID", options.name},
                                 {"systemUUID", options.name},
                                 {"bootID", options.name}})}});
+}
+
+// Source: k8s.io/component-helpers nodedeclaredfeatures/features.
+Value DeclaredFeatures(int release) {
+  return release < 36 ? Value::EmptyArray() : api::Arr({"RestartAllContainersOnContainerExits"});
 }
 
 Value NodeImages(std::vector<NodeImage> images) {

@@ -40,6 +40,8 @@ api::Value NodeStatus(const api::Value& node, const NodeOptions& options, const 
                       const Pressures& pressures, WallTime now);
 // For events about it: whom they are about. Kubelets say its name where others have its uid.
 api::Value NodeInEvents(const std::string& name);
+// status.declaredFeatures. The scheduler and the API server keep a pod that needs a feature from nodes without it.
+api::Value DeclaredFeatures(int release);
 // status.images: the largest ones first, and not all.
 api::Value NodeImages(std::vector<NodeImage> images);
 // Whether the conditions say the same but for their times, and the rest is equal.

@@ -24,7 +24,7 @@
     [b.area, b.topic, b.fact] = [parts[0], parts.slice(1, -1).join("/"), parts[parts.length - 1]];
     b.backends = [...new Set(b.results.map((r) => r.backend))];
     const n = b.note || {source: []};
-    b.marks = [...new Set(b.results.flatMap((r) => [r.flaky && "flaky", CHANGES.get(r.change)]).filter(Boolean))];
+    b.marks = [...new Set(b.results.flatMap((r) => [r.flaky && "flaky", r.news && "news", CHANGES.get(r.change)]).filter(Boolean))];
     b.text = [b.id, ...b.marks, n.level, n.basis, n.given, n.when, n.then, ...n.source.flatMap((s) => [s.id, s.words]),
       ...new Set(b.results.map((r) => r.message))].join(" ").toLowerCase();
     b.leading = b.results.find((r) => r.outcome === b.outcome && r.flaky) || b.results.find((r) => r.outcome === b.outcome);
@@ -186,7 +186,8 @@
   }
 
   function row(b) {
-    const why = b.leading && (b.outcome !== "pass" || b.leading.flaky) && b.leading.message;
+    const why = (b.leading && (b.outcome !== "pass" || b.leading.flaky) && b.leading.message) ||
+      [...new Set(b.results.flatMap((r) => r.news || []))].join("\n");
     const details = h("details", {id: b.id, class: b.outcome, on: {toggle: () => {
       if (details.open && details.children.length === 1) details.append(h("div", {class: "open"}, story(b), resultsView(b)));
     }}}, h("summary", {}, outcomeSign(b.outcome),
@@ -222,7 +223,7 @@
     }
     const keys = [...groups.keys()].sort();
     list.replaceChildren(...keys.flatMap((key) => [
-      h("h3", {class: "topic"}, key === "" ? h("b", {}, "Not passed") : key === " " ? h("b", {}, "Flaky, or marked by the baseline") : [key.split("/")[0] + " / ", h("b", {}, key.split("/").slice(1).join("/"))]),
+      h("h3", {class: "topic"}, key === "" ? h("b", {}, "Not passed") : key === " " ? h("b", {}, "Flaky, marked by the baseline, or with news") : [key.split("/")[0] + " / ", h("b", {}, key.split("/").slice(1).join("/"))]),
       h("div", {class: "list"}, groups.get(key).map((b) => rows.get(b.id)))]));
     if (!visible.length) list.replaceChildren(h("div", {class: "nothing"}, `No ${noun} matches.`));
   }

@@ -52,11 +52,11 @@ void AddActionModes(const ConformOptions& options, Modes& modes) {
     modes.push_back({.name = "with --dry-run", .ignores = {"out", "baseline", "check-determinism", "transcripts"}});
   } else if (options.transcripts) {
     modes.push_back({.name = "with --transcripts",
-                     .ignores = {"out", "timeout", "expected-failures", "extra-expected-failures"},
+                     .ignores = {"out", "timeout", "expected-failures", "extra-expected-failures", "messages"},
                      .refuses = {"check-determinism", "baseline"}});
   } else if (options.check_determinism) {
     modes.push_back({.name = "with --check-determinism",
-                     .ignores = {"expected-failures", "extra-expected-failures"},
+                     .ignores = {"expected-failures", "extra-expected-failures", "messages"},
                      .refuses = {"baseline"}});
   }
   // A failure that depends on the timing of a fault is what such a run looks for.

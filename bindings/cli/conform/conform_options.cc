@@ -92,6 +92,7 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.Text("etcd", &options.shape.etcd_binary);
   flags.Text("expected-failures", &options.expected_failures);
   flags.Text("extra-expected-failures", &options.extra_expected_failures);
+  flags.Choice("messages", {"exact", "any"}, &options.messages);
   flags.Text("baseline", &options.baseline);
   flags.Integer("retries", &options.retries);
 }

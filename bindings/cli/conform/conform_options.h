@@ -25,6 +25,7 @@ struct ConformOptions {
   std::string out;                      // run folder; "": runs/<time>
   std::string expected_failures;        // file; "": the ones we know of the server's version
   std::string extra_expected_failures;  // file; "": none
+  std::string messages;                 // "exact" or "any"; "": as conformance::Job has it
   std::string baseline;                 // a run's directory or its results.json; "": none
   int retries = 0;
   std::string clean_up;  // the mark of a run whose leftovers go, or "all"; "": this is a run

@@ -126,6 +126,7 @@ class ConformRun {
     env_.HandleSignals([this](int) { Abort(watchdog_.HasExpired() ? watchdog_.Reason() : "interrupted"); });
     if (plan.ok()) {
       plan_ = std::move(*plan);
+      if (!options_.messages.empty()) plan_.exact_messages = options_.messages == "exact";
       is_planned_ = true;
       run_.results = plan_.settled;
     }

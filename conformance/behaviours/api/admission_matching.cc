@@ -59,8 +59,11 @@ Value CreateCase(Context& t, size_t index) {
   return Obj({{"matchLabels", labels}});
 }
 
+// The default codes of a webhook's denial and of a policy's.
+bool IsDenial(int code) { return code == 400 || code == 422; }
+
 bool WasDenied(Context& t, const Context::ApiResult& result) {
-  if (!result.ok() && result.error().message().find(" denied ") != std::string::npos) return true;
+  if (!result.ok() && IsDenial(result.error().code())) return true;
   t.Must(result, "a request that admission does not deny");
   return false;
 }
@@ -75,7 +78,7 @@ std::string DeniedRequests(Context& t, size_t index) {
   if (WasDenied(t, t.Patch(kServices, name, PatchType::kMerge, patch, "status", {.dry_run = true})))
     denied += "status ";
   const Exchange deleted = Send(t, "DELETE", PathTo(t, kServices, name) + "?dryRun=All");
-  if (deleted.text.find(" denied ") != std::string::npos) return denied + "delete ";
+  if (IsDenial(deleted.status)) return denied + "delete ";
   t.ExpectEq(deleted.status, 200, "the status of a deletion that admission does not deny");
   return denied;
 }
@@ -119,12 +122,13 @@ std::string Enforce(Context& t, const Value& policy, const Value& binding = Obj(
 
 constexpr char kDenyAll[] = "{validations: [{expression: 'false'}]}";
 
-// Returns the status code.
-int AwaitDenied(Context& t, const std::string& data, const std::string& message) {
+// Returns the status code. In the message, the server's `words` come before the text that the test has supplied.
+int AwaitDenied(Context& t, const std::string& data, const std::string& own_text, std::string_view words = "") {
   api::ApiStatus denial;
-  t.Eventually(data + " is denied with: " + message, [&] {
+  t.Eventually(data + " is denied with: " + std::string(words) + own_text, [&] {
     denial = RefusalOf(t, kConfigMaps, CheckedMap(data));
-    return denial.message().find(message) != std::string::npos;
+    return !denial.ok() && denial.message().find(own_text) != std::string::npos &&
+           t.Says(denial.message(), std::string(words) + own_text);
   });
   return denial.code();
 }
@@ -207,16 +211,16 @@ BEHAVIOUR("api/policy/exclusions-take-precedence") {
 BEHAVIOUR("api/policy/checks-every-write-method") {
   t.MustCreate(kConfigMaps, CheckedMap("{was: old}", "old"));
   const Value policy = LocalPolicy(t, R"yaml({validations: [{expression: 'false',
-      messageExpression: "request.operation + (oldObject == null ? ' of nothing' : ' of old')"}]})yaml");
+      messageExpression: "request.operation + (oldObject == null ? '-of-nothing' : '-of-old')"}]})yaml");
   Enforce(t, policy.With({"matchConstraints", "resourceRules"}, ServiceRules("{resources: [configmaps]}")));
   AwaitDenied(t, "{}", "CREATE");
   t.Once([&] {
     WriteWithEachMethod(t, [&](const Context::ApiResult& result, std::string_view operation) {
-      t.ExpectError(result, 422, "Invalid", operation == "CREATE" ? "CREATE of nothing" : "UPDATE of old");
+      t.ExpectErrorWithOwnText(result, 422, "Invalid", operation == "CREATE" ? "CREATE-of-nothing" : "UPDATE-of-old");
     });
     for (const char* target : {"/old", "?labelSelector=checked", "?labelSelector=checked&dryRun=All"}) {
       const Exchange denied = MustSend(t, "DELETE", PathTo(t, kConfigMaps) + target, 422);
-      t.Expect(denied.text.find("DELETE of old") != std::string::npos, "the policy denies it: " + denied.text);
+      t.Expect(denied.text.find("DELETE-of-old") != std::string::npos, "the policy denies it: " + denied.text);
     }
   });
   t.MustGet(kConfigMaps, "old");
@@ -264,9 +268,10 @@ BEHAVIOUR("api/webhook/a-denial-is-never-ignored") {
            CheckedHook(allowing, "after")});
   for (const WebhookKind kind : {WebhookKind::kValidating, WebhookKind::kMutating}) {
     const std::string name = Configure(t, kind, hooks);
-    t.ExpectEq(AwaitDenied(t, "{}", "without explanation"), 400, "the default code");
-    t.ExpectEq(AwaitDenied(t, "{status: '{code: 200, reason: Why}'}", "request: Why"), 400, "the code for 200");
-    t.ExpectEq(AwaitDenied(t, "{status: '{code: 402, reason: Why, message: pay}'}", "request: pay"), 402, "the code");
+    t.ExpectEq(AwaitDenied(t, "{}", "", "without explanation"), 400, "the default code");
+    t.ExpectEq(AwaitDenied(t, "{status: '{code: 200, reason: Why}'}", "Why", "request: "), 400, "the code for 200");
+    t.ExpectEq(AwaitDenied(t, "{status: '{code: 402, reason: Why, message: pay}'}", "pay", "request: "), 402,
+               "the code");
     t.MustDelete(kind == WebhookKind::kMutating ? client::kMutatingWebhookConfigurations
                                                 : client::kValidatingWebhookConfigurations,
                  name);
@@ -284,7 +289,7 @@ BEHAVIOUR("api/webhook/a-false-condition-outweighs-an-error") {
   Configure(t, WebhookKind::kValidating, Arr({hook("lenient", "Ignore"), hook("strict", "Fail")}));
   AwaitDenied(t, "{first: x, lenient: x}", "lenient.example.com");
   AwaitDenied(t, "{first: x, strict: x}", "strict.example.com");
-  AwaitDenied(t, "{strict: x}", "no such key: first");
+  AwaitDenied(t, "{strict: x}", "", "no such key: first");
   for (const char* data : {"{first: x}", "{first: z, strict: x}", "{other: x}", "{lenient: x}"}) AwaitAdmitted(t, data);
 }
 
@@ -294,8 +299,9 @@ BEHAVIOUR("api/policy/a-false-condition-outweighs-an-error") {
                                   Obj({{"name", "second"}, {"expression", "'" + key + "' in object.data"}})});
     Enforce(t, LocalPolicy(t, kDenyAll).With("matchConditions", conditions).With("failurePolicy", key));
   }
-  for (const char* data : {"{first: x, Ignore: x}", "{first: x, Fail: x}"}) AwaitDenied(t, data, "failed expression");
-  AwaitDenied(t, "{Fail: x}", "no such key: first");
+  for (const char* data : {"{first: x, Ignore: x}", "{first: x, Fail: x}"})
+    AwaitDenied(t, data, "", "failed expression");
+  AwaitDenied(t, "{Fail: x}", "", "no such key: first");
   for (const char* data : {"{first: x}", "{first: z, Fail: x}", "{other: x}", "{Ignore: x}"}) AwaitAdmitted(t, data);
 }
 
@@ -309,11 +315,11 @@ BEHAVIOUR("api/policy/messages-fall-back-in-order") {
     - {expression: '!has(object.data.a)', messageExpression: variables.text, message: static}
     - {expression: '!has(object.data.b)', reason: RequestEntityTooLarge}
   )"));
-  AwaitDenied(t, "{a: x, text: computed}", "request: computed");
+  AwaitDenied(t, "{a: x, text: computed}", "computed", "request: ");
   for (const char* data : {"{a: x}", "{a: x, text: ' '}", R"({a: x, text: "two\nlines"})", "{a: x, b: x}"}) {
-    t.ExpectEq(AwaitDenied(t, data, "request: static"), 422, "the default code");
+    t.ExpectEq(AwaitDenied(t, data, "static", "request: "), 422, "the default code");
   }
-  t.ExpectEq(AwaitDenied(t, "{b: x}", "failed expression: !has(object.data.b)"), 413, "the code of the reason");
+  t.ExpectEq(AwaitDenied(t, "{b: x}", "", "failed expression: !has(object.data.b)"), 413, "the code of the reason");
   AwaitAdmitted(t, "{c: x}");
 }
 
@@ -349,10 +355,10 @@ BEHAVIOUR("api/policy/checks-every-selected-parameter") {
                            .With("paramKind", Obj({{"apiVersion", kind.resource.GroupVersion()}, {"kind", "Thing"}}));
   const std::string name =
       Enforce(t, policy, Parsed("{paramRef: {selector: {matchLabels: {app: web}}, parameterNotFoundAction: Deny}}"));
-  for (const char* data : {"{a: x}", "{b: x}"}) AwaitDenied(t, data, "failed expression");
+  for (const char* data : {"{a: x}", "{b: x}"}) AwaitDenied(t, data, "", "failed expression");
   AwaitAdmitted(t, "{foreign: x, unlabelled: x}");
   for (const char* each : {"a", "b"}) t.MustDelete(kind.resource, each);
-  AwaitDenied(t, "{c: x}", "no params found");
+  AwaitDenied(t, "{c: x}", "", "no params found");
   const auto refer = [&](const char* field, const std::string& value) {
     t.MustPatch(kValidatingAdmissionPolicyBindings, name, PatchType::kMerge,
                 Obj({}).With({"spec", "paramRef", field}, value));
@@ -360,7 +366,7 @@ BEHAVIOUR("api/policy/checks-every-selected-parameter") {
   refer("parameterNotFoundAction", "Allow");
   AwaitAdmitted(t, "{a: x}");
   refer("namespace", other);
-  AwaitDenied(t, "{foreign: x}", "failed expression");
+  AwaitDenied(t, "{foreign: x}", "", "failed expression");
 }
 
 BEHAVIOUR("api/policy/sees-no-name-when-a-collection-is-deleted") {

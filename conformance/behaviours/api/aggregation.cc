@@ -255,7 +255,7 @@ BEHAVIOUR("namespaces/delete/waits-for-unavailable-apis") {
   t.EventuallyObject(client::kNamespaces, ns, "its condition names the API", [&](const Value& now) {
     const Value& failure = ConditionOf(now, "NamespaceDeletionDiscoveryFailure");
     return failure["status"] == Value("True") && failure["reason"] == Value("DiscoveryFailed") &&
-           failure["message"].AsString().find(dreams.group()) != std::string_view::npos;
+           t.Says(failure["message"].AsString(), dreams.group());
   });
   t.Always("the namespace stays", [&] { return t.Get(client::kNamespaces, ns).ok(); });
   t.Step("the API gets its Service");

@@ -93,7 +93,7 @@ BEHAVIOUR("api/apply/conflicts-name-manager-and-field") {
   const api::ApiResult<Value> refused = Apply(t, kConfigMaps, Config("a", {{"k", "2"}}), "bob");
   t.ExpectError(refused, 409, "Conflict");
   ExpectCause(t, refused.error(), ".data.k", "FieldManagerConflict");
-  t.ExpectEq(refused.error().message(), R"(Apply failed with 1 conflict: conflict with "ann": .data.k)", "the message");
+  t.ExpectSays(refused.error().message(), R"(Apply failed with 1 conflict: conflict with "ann": .data.k)");
   t.ExpectEq(t.MustGet(kConfigMaps, "a"), first, "the object after the conflict");
   const Value forced = MustApply(t, kConfigMaps, Config("a", {{"k", "2"}}), "bob", true);
   t.ExpectEq(forced["data"], Obj({{"k", "2"}}), "the data after the forced apply");
@@ -137,10 +137,9 @@ BEHAVIOUR("api/apply/scaling-takes-the-replicas") {
          "scale by carl");
   const api::ApiResult<Value> refused = Apply(t, kDeployments, web, "ann");
   t.ExpectError(refused, 409, "Conflict");
-  t.ExpectEq(refused.error().message(),
-             R"(Apply failed with 1 conflict: conflict with "carl" with subresource "scale" using apps/v1: )"
-             ".spec.replicas",
-             "the message");
+  t.ExpectSays(refused.error().message(),
+               R"(Apply failed with 1 conflict: conflict with "carl" with subresource "scale" using apps/v1: )"
+               ".spec.replicas");
   MustApply(t, kDeployments, web.Without({"spec", "replicas"}), "ann");
   t.ExpectEq(t.MustGet(kDeployments, "web").At({"spec", "replicas"}), 1, "replicas when none are applied");
 }

@@ -74,8 +74,8 @@ BEHAVIOUR("api/apply/creates-no-object-of-a-terminating-crd") {
   const OwnKind kind = DefineOpenKind(t);
   t.MustCreate(kind.resource, kind.Object("held", "{}").With({"metadata", "finalizers"}, Arr({"example.com/hold"})));
   t.MustDelete(client::kCustomResourceDefinitions, kind.definition);
-  const auto is_refused = [](const Context::ApiResult& answer) {
-    return !answer.ok() && answer.error().message().find("definition is terminating") != std::string::npos;
+  const auto is_refused = [&](const Context::ApiResult& answer) {
+    return !answer.ok() && t.Says(answer.error().message(), "definition is terminating");
   };
   t.Eventually("a POST is rejected",
                [&] { return is_refused(t.Create(kind.resource, kind.Object("new", "{}"), {.dry_run = true})); });

@@ -23,8 +23,8 @@ constexpr char kSchema[] = R"(
       type: object
       required: [size]
       x-kubernetes-validations:
-      - {rule: self.size <= self.most, message: more than the most}
-      - {rule: self.size >= oldSelf.size, message: it cannot shrink}
+      - {rule: self.size <= self.most, message: more-than-the-most}
+      - {rule: self.size >= oldSelf.size, message: it-cannot-shrink}
       properties:
         size: {type: integer, minimum: 1}
         most: {type: integer, default: 5}
@@ -156,12 +156,13 @@ BEHAVIOUR("api/custom/schemas-decide-what-is-stored") {
 
 BEHAVIOUR("api/custom/rules-are-held") {
   const OwnKind kind = Define(t);
-  t.ExpectError(t.Create(kind.resource, kind.Object("a", "{size: 6}")), 422, "Invalid", "more than the most");
+  t.ExpectErrorWithOwnText(t.Create(kind.resource, kind.Object("a", "{size: 6}")), 422, "Invalid",
+                           "more-than-the-most");
   t.MustCreate(kind.resource, kind.Object("a", "{size: 3}"));
   const auto resize = [&](int size) {
     return t.Patch(kind.resource, "a", client::PatchType::kMerge, Obj({{"spec", Obj({{"size", size}})}}));
   };
-  t.ExpectError(resize(2), 422, "Invalid", "it cannot shrink");
+  t.ExpectErrorWithOwnText(resize(2), 422, "Invalid", "it-cannot-shrink");
   t.Expect(resize(4).ok(), "it can grow");
 }
 
@@ -321,7 +322,7 @@ BEHAVIOUR("api/custom/strict-validation-names-fields") {
   };
   const auto refused = [&](std::string_view meta, std::string_view spec, const std::string& complaint) {
     const std::string message = create(meta, spec, 400).body["message"].str();
-    t.Expect(message.find("strict decoding error: " + complaint) != std::string::npos, complaint + " in: " + message);
+    t.ExpectSays(message, "strict decoding error: " + complaint);
   };
   refused("", R"(, "unknown": 1)", "unknown field \"spec.unknown\"");
   refused("", R"(, "extra": {"a": 1, "a": 2})", "duplicate field \"spec.extra.a\"");

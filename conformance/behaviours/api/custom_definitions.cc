@@ -113,7 +113,7 @@ BEHAVIOUR("api/custom/ending-kinds-take-no-objects") {
   AwaitCondition(t, kind.definition, "Terminating", "True");
   t.Eventually("new objects are refused", [&] {
     const auto tried = t.Create(kind.resource, kind.Object("b", "{}"), {.dry_run = true});
-    return !tried.ok() && tried.error().message().find("definition is terminating") != std::string::npos;
+    return !tried.ok() && t.Says(tried.error().message(), "definition is terminating");
   });
   t.EventuallyObject(kind.resource, "a", "the old one is being deleted", IsTerminating);
   // An answer that is lost cannot be asked for again, because the kind goes with the object.
@@ -123,13 +123,40 @@ BEHAVIOUR("api/custom/ending-kinds-take-no-objects") {
   t.EventuallyGone(client::kCustomResourceDefinitions, kind.definition);
 }
 
+BEHAVIOUR("api/custom/definitions-take-any-condition") {
+  const things::OwnKind kind = things::Define(t, Arr({things::VersionWith(kAnySpec)}));
+  const Value add = Obj({{"op", "add"}, {"path", "/status/conditions/-"}, {"value", Obj({{"message", "added"}})}});
+  const Value patched = t.Must(t.Patch(client::kCustomResourceDefinitions, kind.definition, client::PatchType::kJson,
+                                       Arr({add}), "status", {.dry_run = true}),
+                               "add a condition without a type and a status");
+  const Value& conditions = patched["status"]["conditions"];
+  t.ExpectEq(conditions[conditions.size() - 1]["message"], "added", "the last condition's message");
+}
+
+BEHAVIOUR("api/custom/published-schemas-describe-type-and-metadata") {
+  const things::OwnKind kind = things::Define(t, Arr({things::VersionWith(kAnySpec)}));
+  Value schemas;
+  t.Eventually("the OpenAPI document of the group is served", [&] {
+    schemas = Send(t, "GET", "/openapi/v3/apis/" + kind.resource.GroupVersion()).body["components"]["schemas"];
+    return !schemas.empty();
+  });
+  const auto members = schemas.members();
+  const auto thing =
+      std::ranges::find_if(members, [](const api::Member& each) { return each.key.text().ends_with(".v1.Thing"); });
+  t.Expect(thing != members.end(), "the document has the kind");
+  t.ExpectSays(thing->value["properties"]["apiVersion"]["description"].AsString(), "APIVersion defines");
+  t.ExpectSays(thing->value["properties"]["metadata"]["description"].AsString(), "Standard object's metadata");
+  const Value& metadata = schemas["io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"]["properties"];
+  t.ExpectSays(metadata["creationTimestamp"]["description"].AsString(), "CreationTimestamp is a timestamp");
+}
+
 BEHAVIOUR("api/custom/deprecated-versions-warn") {
   const Value older = things::VersionWith(kAnySpec).With("deprecated", true);
   const Value newer = things::VersionWith(kAnySpec).With("name", "v2").With("storage", false);
   const things::OwnKind kind = things::Define(t, Arr({older, newer}));
   const std::string warning(MustSend(t, "GET", PathTo(t, kind.resource), 200).headers.Get("warning"));
   const std::string group = kind.resource.group;
-  t.ExpectEq(warning, "299 - \"" + group + "/v1 Thing is deprecated; use " + group + "/v2 Thing\"", "warning");
+  t.ExpectSays(warning, "299 - \"" + group + "/v1 Thing is deprecated; use " + group + "/v2 Thing\"");
 }
 
 BEHAVIOUR("api/custom/documents-have-the-schema") {

@@ -56,8 +56,8 @@ BEHAVIOUR("api/custom/rules-can-ask-for-a-missing-old-value") {
   const things::OwnKind kind = DefineSpec(t, R"(
     type: object
     properties: {size: {type: integer}}
-    x-kubernetes-validations: [{rule: oldSelf.hasValue() || self.size == 0, optionalOldSelf: true, message: starts at 0}])");
-  t.ExpectError(t.Create(kind.resource, kind.Object("a", "{size: 1}")), 422, "Invalid", "starts at 0");
+    x-kubernetes-validations: [{rule: oldSelf.hasValue() || self.size == 0, optionalOldSelf: true, message: starts-at-0}])");
+  t.ExpectErrorWithOwnText(t.Create(kind.resource, kind.Object("a", "{size: 1}")), 422, "Invalid", "starts-at-0");
   t.MustCreate(kind.resource, kind.Object("a", "{size: 0}"));
   t.Must(PatchSpecOf(t, kind, "{size: 1}"), "change it");
 }
@@ -79,7 +79,7 @@ BEHAVIOUR("api/custom/unknown-fields-have-their-own-managers") {
   t.Must(apply("one", "{deep: {a: 1}, list: [1]}"), "apply");
   t.ExpectEq(t.Must(apply("two", "{deep: {b: 2}}"), "apply another field")["spec"],
              things::Parsed("{deep: {a: 1, b: 2}, list: [1]}"), "spec");
-  t.ExpectError(apply("two", "{list: [2]}"), 409, "Conflict", ".spec.list");
+  t.ExpectConflict(apply("two", "{list: [2]}"), ".spec.list");
 }
 
 }  // namespace kp::conformance

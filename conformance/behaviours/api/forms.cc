@@ -182,8 +182,7 @@ BEHAVIOUR("api/forms/the-best-accepted-type-is-taken") {
     t.ExpectEq(answer.headers.Get("content-type"), type, "the type for " + accept);
   }
   const Exchange refused = MustSend(t, "GET", PathTo(t, kConfigMaps), 406, {.accept = "image/png"});
-  t.Expect(refused.body["message"].AsString().find(kProtobuf) != std::string_view::npos,
-           "the error lists the supported types: " + refused.text);
+  t.ExpectSays(refused.body["message"].AsString(), kProtobuf);
 }
 
 }  // namespace kp::conformance

@@ -127,7 +127,8 @@ std::vector<Text> Requests() {
        "spec: {policyName: none, validationActions: [Audit]}"},
       {client::kMutatingAdmissionPolicies, "MutatingAdmissionPolicy",
        "spec: {reinvocationPolicy: Never, matchConstraints: " + rules +
-           ", mutations: [{patchType: JSONPatch, jsonPatch: {expression: '[]'}}]}"},
+           ", mutations: [{patchType: JSONPatch, jsonPatch: {expression: '[JSONPatch{op: \"add\", path: \"/data\", "
+           "value: {}}]'}}]}"},
       {client::kMutatingAdmissionPolicyBindings, "MutatingAdmissionPolicyBinding", "spec: {policyName: none}"},
   };
 }

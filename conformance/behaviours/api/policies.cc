@@ -67,7 +67,7 @@ api::ApiStatus AwaitRefusalOfPolicy(Context& t, const Value& object) {
   t.Eventually("the policy refuses it", [&] {
     const auto tried = t.Create(kConfigMaps, object, {.dry_run = true});
     if (!tried.ok()) refusal = tried.error();
-    return refusal.message().find("denied request") != std::string::npos;
+    return t.Says(refusal.message(), "denied request");
   });
   return refusal;
 }
@@ -80,30 +80,29 @@ BEHAVIOUR("api/policy/refuses-what-it-cannot-annotate") {
        Obj({{"validationActions", Arr({"Audit"})}}));
   const api::ApiStatus refusal = AwaitRefusal(t, Config("a", "1"));
   t.ExpectEq(refusal.code(), 422, "code");
-  t.Expect(refusal.message().find("no such key: colour") != std::string::npos, "the reason: " + refusal.message());
+  t.ExpectSays(refusal.message(), "no such key: colour");
   t.MustCreate(kConfigMaps, Config("b", "1").With({"data", "colour"}, "red"));
 }
 
 BEHAVIOUR("api/policy/refuses-what-breaks-a-rule") {
   const Value rules =
-      Arr({Rule("request.operation == 'DELETE' || int(object.data.size) <= 3").With("message", "no more than three"),
+      Arr({Rule("request.operation == 'DELETE' || int(object.data.size) <= 3").With("message", "no-more-than-three"),
            Rule("request.operation != 'DELETE' || oldObject.metadata.name != 'kept'")
                .With("reason", "Forbidden")
-               .With("messageExpression", "oldObject.metadata.name + ' stays'")});
+               .With("messageExpression", "oldObject.metadata.name + '-stays'")});
   const std::string name = Bind(t, PolicySpec(t, rules), kDeny);
   const api::ApiStatus refusal = AwaitRefusal(t, Config("a", "4"));
   t.ExpectEq(int64_t{refusal.code()}, int64_t{422}, "code");
-  t.Expect(refusal.message().find("ValidatingAdmissionPolicy '" + name + "' with binding '" + name +
-                                  "' denied request: no more than three") != std::string::npos,
-           "it says why: " + refusal.message());
+  t.ExpectSays(refusal.message(), "ValidatingAdmissionPolicy '" + name + "' with binding '" + name +
+                                      "' denied request: no-more-than-three");
   t.Step("what keeps the rules");
   t.MustCreate(kConfigMaps, Config("a", "3"));
-  t.ExpectError(t.Patch(kConfigMaps, "a", client::PatchType::kMerge, Obj({{"data", Obj({{"size", "5"}})}})), 422,
-                "Invalid", "no more than three");
+  t.ExpectErrorWithOwnText(t.Patch(kConfigMaps, "a", client::PatchType::kMerge, Obj({{"data", Obj({{"size", "5"}})}})),
+                           422, "Invalid", "no-more-than-three");
   t.MustDelete(kConfigMaps, "a");
   t.Step("a deletion that a rule forbids");
   t.MustCreate(kConfigMaps, Config("kept", "1"));
-  t.ExpectError(t.Delete(kConfigMaps, "kept"), 403, "Forbidden", "kept stays");
+  t.ExpectErrorWithOwnText(t.Delete(kConfigMaps, "kept"), 403, "Forbidden", "kept-stays");
   t.Step("without its binding");
   t.MustDelete(kValidatingAdmissionPolicyBindings, name);
   t.Eventually("everything is accepted again",
@@ -139,7 +138,7 @@ BEHAVIOUR("api/policy/takes-parameters") {
        kDeny.With("paramRef", Obj({{"name", "limits"}, {"namespace", t.ns()}, {"parameterNotFoundAction", "Deny"}})));
   t.Eventually("the rule refuses too much", [&] {
     const auto tried = t.Create(kConfigMaps, Config("a", "6"), {.dry_run = true});
-    return !tried.ok() && tried.error().message().find("failed expression") != std::string::npos;
+    return !tried.ok() && t.Says(tried.error().message(), "failed expression");
   });
   t.MustCreate(kConfigMaps, Config("a", "5"));
   t.Step("other parameters");
@@ -156,7 +155,7 @@ BEHAVIOUR("api/policy/takes-parameters-of-custom-kinds") {
   Bind(t, spec, kDeny.With("paramRef", Obj({{"name", "limits"}, {"parameterNotFoundAction", "Deny"}})));
   t.Eventually("the rule refuses too much", [&] {
     const auto tried = t.Create(kConfigMaps, Config("a", "6"), {.dry_run = true});
-    return !tried.ok() && tried.error().message().find("failed expression") != std::string::npos;
+    return !tried.ok() && t.Says(tried.error().message(), "failed expression");
   });
   t.MustCreate(kConfigMaps, Config("a", "5"));
 }
@@ -188,8 +187,7 @@ BEHAVIOUR("api/policy/warns-where-the-binding-says-so") {
     warning = answer.headers.Get("warning");
     return !warning.empty();
   });
-  t.Expect(warning.find("Validation failed for ValidatingAdmissionPolicy '" + name) != std::string::npos,
-           "it names the policy: " + warning);
+  t.ExpectSays(warning, "Validation failed for ValidatingAdmissionPolicy '" + name);
 }
 
 BEHAVIOUR("api/policy/decides-about-rules-that-fail") {
@@ -201,14 +199,14 @@ BEHAVIOUR("api/policy/decides-about-rules-that-fail") {
   t.Step("with failurePolicy Fail");
   Bind(t, PolicySpec(t, rules), kDeny);
   const api::ApiStatus refusal = AwaitRefusal(t, Config("b", "1"));
-  t.Expect(refusal.message().find("no such key: none") != std::string::npos, "it says why: " + refusal.message());
+  t.ExpectSays(refusal.message(), "no such key: none");
 }
 
 BEHAVIOUR("api/policy/asks-what-users-may-do") {
   const Value rules =
       Arr({Rule("authorizer.requestResource.check('create').allowed()"),
            Rule("authorizer.group('').resource('secrets').namespace(request.namespace).check('delete').allowed()")
-               .With("message", "for those who may delete secrets"),
+               .With("message", "for-those-who-may-delete-secrets"),
            Rule("!authorizer.serviceAccount(request.namespace, "
                 "'default').group('').resource('secrets').check('get').allowed()")});
   const std::string user = t.UniqueName("user");
@@ -224,7 +222,7 @@ BEHAVIOUR("api/policy/asks-what-users-may-do") {
   Bind(t, PolicySpec(t, rules), kDeny);
   t.As({.user = user}, [&] {
     const api::ApiStatus refusal = AwaitRefusalOfPolicy(t, Config("a", "1"));
-    t.Expect(refusal.message().find("for those who may delete secrets") != std::string::npos, refusal.message());
+    t.Expect(refusal.message().find("for-those-who-may-delete-secrets") != std::string::npos, refusal.message());
   });
   t.MustCreate(kConfigMaps, Config("a", "1"));
 }

@@ -102,6 +102,20 @@ BEHAVIOUR("api/policy/changes-objects") {
   t.ExpectEq(t.MustCreate(kConfigMaps, ConfigMap("b", other))["data"], other, "what the test of the patch spares");
 }
 
+BEHAVIOUR("api/policy/mutations-must-have-their-type") {
+  const auto create = [&](const Value& mutation) {
+    const Value policy = Named(t.UniqueName("change")).With("spec", SpecFor(t, "configmaps", Arr({mutation})));
+    return t.Create(kMutatingAdmissionPolicies, policy, {.dry_run = true});
+  };
+  for (const char* expression : {"[]", "[1]", "object.x", "[object.x]"})
+    t.ExpectInvalid(create(Patches(expression)), "spec.mutations[0].jsonPatch.expression", "must evaluate to");
+  for (const char* expression : {"object.x", "{}", "Object.spec{}", "true ? Object{} : object"})
+    t.ExpectInvalid(create(Applies(expression)), "spec.mutations[0].applyConfiguration.expression", "must evaluate to");
+  for (const char* expression : {"object.x ? [JSONPatch{op: 'add'}] : []", "object.x ? [] : [JSONPatch{op: 'add'}]",
+                                 "object.x.map(a, JSONPatch{op: 'add'})", "[JSONPatch{op: 'add'}] + []"})
+    t.Must(create(Patches(expression)), expression);
+}
+
 BEHAVIOUR("api/policy/changes-objects-again") {
   const auto adds = [](const std::string& wanted, const std::string& added) {
     return Arr({Patches("'" + wanted + "' in object.data ? [JSONPatch{op: 'add', path: '/data/" + added +
@@ -136,9 +150,7 @@ BEHAVIOUR("api/policy/changes-must-be-possible") {
     return !tried.ok();
   });
   t.ExpectEq(int64_t{refusal.code()}, int64_t{403}, "code");
-  t.Expect(refusal.message().find("may not mutate atomic arrays, maps or structs: .spec.containers[0].args") !=
-               std::string::npos,
-           refusal.message());
+  t.ExpectSays(refusal.message(), "may not mutate atomic arrays, maps or structs: .spec.containers[0].args");
 }
 
 }  // namespace kp::conformance

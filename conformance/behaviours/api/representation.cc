@@ -145,12 +145,12 @@ BEHAVIOUR("api/error/status-tells-all") {
   t.ExpectEq(status["status"], "Failure", "status");
   t.ExpectEq(status["code"], 404, "code");
   t.ExpectEq(status["reason"], "NotFound", "reason");
-  t.ExpectEq(status["message"], "configmaps \"none\" not found", "message");
+  t.ExpectSays(status["message"].AsString(), "configmaps \"none\" not found");
   t.ExpectEq(status["details"]["name"], "none", "details.name");
   t.ExpectEq(status["details"]["kind"], "configmaps", "details.kind");
   Value grouped = MustSend(t, "GET", PathTo(t, kReplicaSets, "none"), 404).body;
   t.ExpectEq(grouped["details"]["group"], "apps", "details.group");
-  t.ExpectEq(grouped["message"], "replicasets.apps \"none\" not found", "message");
+  t.ExpectSays(grouped["message"].AsString(), "replicasets.apps \"none\" not found");
 }
 
 BEHAVIOUR("api/error/unknown-paths-are-404") {

@@ -35,9 +35,8 @@ BEHAVIOUR("api/request/body-of-a-change-has-the-name") {
   const auto refuse = [&](const std::string& method, const std::string& name, const std::string& type) {
     const std::string path = PathTo(t, kConfigMaps, name) + "?fieldManager=ann";
     const Exchange answer = MustSend(t, method, path, 400, {.content_type = type, .body = kNameless});
-    t.ExpectEq(answer.body["message"],
-               "the name of the object (" + name + " based on URL) was undeterminable: name must be provided",
-               "the message to a " + method);
+    t.ExpectSays(answer.body["message"].AsString(),
+                 "the name of the object (" + name + " based on URL) was undeterminable: name must be provided");
   };
   refuse("PUT", "a", kJson);
   t.ExpectEq(t.MustGet(kConfigMaps, "a"), made, "the object");
@@ -99,8 +98,7 @@ BEHAVIOUR("api/request/owners-that-stand-twice-become-one") {
   const Exchange answer =
       MustSend(t, "POST", PathTo(t, kConfigMaps) + "?dryRun=All", 201, {.content_type = kJson, .body = body});
   t.ExpectEq(answer.body.At({"metadata", "ownerReferences"}).size(), size_t{1}, "the owners");
-  t.Expect(Warnings(answer).find("duplicate UID(s) observed: 1") != std::string::npos,
-           "a warning: " + Warnings(answer));
+  t.ExpectSays(Warnings(answer), "duplicate UID(s) observed: 1");
 }
 
 BEHAVIOUR("api/request/fields-that-kinds-do-not-select-by") {
@@ -127,7 +125,7 @@ BEHAVIOUR("api/apply/names-its-type") {
   const auto refuse = [&](const std::string& body, const std::string& type) {
     const Exchange answer = MustSend(t, "PATCH", PathTo(t, kConfigMaps, "a") + "?fieldManager=ann", 400,
                                      {.content_type = kApplied, .body = body});
-    t.ExpectEq(answer.body["message"], "invalid object type: " + type, "the message");
+    t.ExpectSays(answer.body["message"].AsString(), "invalid object type: " + type);
   };
   refuse(R"({"apiVersion":"v1","metadata":{"name":"a"}})", "/v1, Kind=");
   refuse(R"({"apiVersion":"apps/v1","kind":"ConfigMap","metadata":{"name":"a"}})", "apps/v1, Kind=ConfigMap");

@@ -25,7 +25,7 @@ BEHAVIOUR("api/watch/from-a-version-to-come-ends-with-an-error") {
   const Exchange watch = Send(t, "GET",
                               PathTo(t, kConfigMaps) + "?watch=true&sendInitialEvents=true&" +
                                   "resourceVersionMatch=NotOlderThan&resourceVersion=" + future);
-  const bool is_off = watch.status == 422 && watch.text.find("WatchList feature gate") != std::string::npos;
+  const bool is_off = watch.status == 422 && watch.text.find("WatchList") != std::string::npos;
   if (is_off) t.NotApplicable("the feature WatchList is off");
   t.ExpectEq(watch.status, 200, "the status, of: " + watch.text);
   t.ExpectEq(watch.body["type"], "ERROR", "the only event: " + watch.text);

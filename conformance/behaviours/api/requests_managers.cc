@@ -98,8 +98,7 @@ BEHAVIOUR("api/managers/an-apply-meets-who-made-the-object") {
   t.Must(t.Create(kConfigMaps, config, By("ann")), "create by ann");
   const api::ApiStatus refused =
       t.MustFail(Apply(t, kConfigMaps, config.With({"data", "k"}, "2"), "bob"), 409, "Conflict");
-  t.ExpectEq(refused.message(), R"(Apply failed with 1 conflict: conflict with "ann" using v1: .data.k)",
-             "the message");
+  t.ExpectSays(refused.message(), R"(Apply failed with 1 conflict: conflict with "ann" using v1: .data.k)");
   t.Must(Apply(t, kConfigMaps, config, "bob"), "the same value is no conflict");
 }
 
@@ -141,8 +140,8 @@ BEHAVIOUR("api/apply/of-a-scale-owns-the-replicas") {
                            {"kind", "Scale"},
                            {"metadata", Obj({{"name", "web"}})},
                            {"spec", Obj({{"replicas", 1}})}});
-  t.ExpectError(Apply(t, kDeployments, scale, "bob", "scale"), 409, "Conflict",
-                R"(conflict with "ann" using autoscaling/v1: .spec.replicas)");
+  t.ExpectConflict(Apply(t, kDeployments, scale, "bob", "scale"), ".spec.replicas",
+                   R"(conflict with "ann" using autoscaling/v1: .spec.replicas)");
   const Value scaled = t.Must(Apply(t, kDeployments, scale, "bob", "scale", true), "forced apply of the scale");
   t.ExpectEq(scaled.At({"spec", "replicas"}), 1, "replicas in the answer");
   const Value web = t.MustGet(kDeployments, "web");

@@ -60,7 +60,7 @@ void CheckApplySteps(Context& t, const OwnKind& kind, const std::string& field,
     const auto result = t.Patch(kind.resource, NameOf(object), PatchType::kApply, object, "",
                                 {.field_manager = step.manager, .force = step.force});
     if (step.result == nullptr) {
-      t.ExpectError(result, 409, "Conflict", ".spec." + field);
+      t.ExpectConflict(result, ".spec." + field);
     } else {
       t.ExpectEq(t.Must(result, "apply")["spec"][field], *step.result == 0 ? Value() : Parsed(step.result), field);
     }
@@ -131,9 +131,9 @@ BEHAVIOUR("api/apply/takes-over-from-client-side-apply") {
   t.MustCreate(
       kConfigMaps,
       ConfigMap("a", Parsed("{a: old, b: edited, c: added}")).With({"metadata", "annotations", kLastApplied}, last));
-  t.ExpectError(ApplyData(t, "ann", "{a: new}"), 409, "Conflict", ".data.a");
-  t.ExpectError(ApplyData(t, "kubectl", "{b: new}"), 409, "Conflict", ".data.b");
-  t.ExpectError(ApplyData(t, "kubectl", "{c: new}"), 409, "Conflict", ".data.c");
+  t.ExpectConflict(ApplyData(t, "ann", "{a: new}"), ".data.a");
+  t.ExpectConflict(ApplyData(t, "kubectl", "{b: new}"), ".data.b");
+  t.ExpectConflict(ApplyData(t, "kubectl", "{c: new}"), ".data.c");
   const Value applied = t.Must(ApplyData(t, "kubectl", "{a: new}"), "apply as kubectl");
   t.ExpectEq(Parsed(applied["metadata"]["annotations"][kLastApplied].AsString())["data"], Parsed("{a: new}"),
              "the annotation");
@@ -155,12 +155,12 @@ BEHAVIOUR("api/custom/subresources-write-and-own-only-their-fields") {
   expect(apply("user", "", 1), "[1, null, 1]");
   expect(apply("operator", "status", 2), "[1, 2, 1]");
   expect(apply("user", "", 3), "[3, 2, 2]");
-  t.ExpectError(apply("user", "status", 4), 409, "Conflict", ".status.size");
-  t.ExpectError(apply("user", "", -1), 422, "Invalid", "non-negative");
-  t.ExpectError(apply("operator", "status", -1), 422, "Invalid", "non-negative");
+  t.ExpectConflict(apply("user", "status", 4), ".status.size");
+  t.ExpectInvalid(apply("user", "", -1), ".spec.size", "non-negative");
+  t.ExpectInvalid(apply("operator", "status", -1), ".status.size", "non-negative");
   t.Must(t.Patch(kind.resource, "a", PatchType::kMerge, Parsed("{spec: {replicas: 5}}"), "scale"), "scale");
   expect(t.Get(kind.resource, "a"), "[5, 2, 3]");
-  t.ExpectError(apply("user", "", 3), 409, "Conflict", ".spec.size");
+  t.ExpectConflict(apply("user", "", 3), ".spec.size");
 }
 
 BEHAVIOUR("api/custom/nested-values-are-validated-on-create-and-update") {
@@ -204,8 +204,10 @@ BEHAVIOUR("api/custom/nested-values-are-validated-on-create-and-update") {
     t.Step(kKeywords[i].schema);
     const std::string field = "f" + std::to_string(i);
     const Value spec = Obj({{field, valid[field].Append(Parsed(kKeywords[i].invalid))}});
-    t.ExpectError(t.Create(kind.resource, kind.Object("b", "{}").With("spec", spec)), 422, "Invalid", field + "[1]");
-    t.ExpectError(t.Patch(kind.resource, "a", PatchType::kMerge, Obj({{"spec", spec}})), 422, "Invalid", field + "[1]");
+    // The cause of a keyword such as oneOf has no field. Only its message names the place.
+    const std::string place = "spec." + field + "[1]";
+    t.ExpectInvalid(t.Create(kind.resource, kind.Object("b", "{}").With("spec", spec)), place + "|<nil>", place);
+    t.ExpectInvalid(t.Patch(kind.resource, "a", PatchType::kMerge, Obj({{"spec", spec}})), place + "|<nil>", place);
   }
 }
 

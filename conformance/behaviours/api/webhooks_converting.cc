@@ -213,7 +213,7 @@ BEHAVIOUR("api/conversion/managers-conflict-across-versions") {
   const TwoVersions kind = Define(t, webhook);
   t.Must(Apply(t, kind.first, "old", Obj({{"host", "web:80"}, {"admin", "ann"}})), "apply in v1");
   t.Step("another value for a field that has another name in v1");
-  t.ExpectError(Apply(t, kind.second, "new", Obj({{"owner", "bob"}})), 409, "Conflict", ": .admin");
+  t.ExpectConflict(Apply(t, kind.second, "new", Obj({{"owner", "bob"}})), ".admin");
   const Value forced = t.Must(Apply(t, kind.second, "new", Obj({{"owner", "bob"}}), {.force = true}), "force it");
   t.ExpectEq(OwnersOf(forced), "new v2: f:owner, old v1: f:host", "managers");
   t.Step("an update in v2 takes a field from its manager in v1");
@@ -222,9 +222,9 @@ BEHAVIOUR("api/conversion/managers-conflict-across-versions") {
   t.ExpectEq(OwnersOf(t.MustGet(kind.first, "a")), "edit v2: f:port, new v2: f:owner", "managers");
   t.Step("a field with the same name that does not change in v2");
   t.Must(Apply(t, kind.second, "host", Obj({{"host", "web"}})), "share the host");
-  const api::ApiStatus conflict =
-      t.MustFail(Apply(t, kind.first, "old", Obj({{"host", "web:82"}})), 409, "Conflict", "with 1 conflict");
-  t.Expect(conflict.message().ends_with(": .port"), "only the port conflicts: " + conflict.message());
+  const Context::ApiResult conflict = Apply(t, kind.first, "old", Obj({{"host", "web:82"}}));
+  t.ExpectConflict(conflict, ".port", "with 1 conflict");
+  t.ExpectEq(conflict.error().causes().size(), 1, "the number of conflicts");
   Leave(t, kind);
 }
 
@@ -249,7 +249,7 @@ BEHAVIOUR("api/conversion/fails-with-its-webhook") {
     const Value fine = *api::ParseYaml(Converted(question).body);
     if (mood == Mood::kRefuses) {
       return WebhookAnswer::Of(
-          fine.With({"response", "result"}, Obj({{"status", "Failure"}, {"message", "no such port"}})));
+          fine.With({"response", "result"}, Obj({{"status", "Failure"}, {"message", "no-such-port"}})));
     }
     const Value& objects = fine["response"]["convertedObjects"];
     if (mood == Mood::kForgets) return WebhookAnswer::Of(fine.With({"response", "convertedObjects"}, Arr({})));
@@ -266,12 +266,12 @@ BEHAVIOUR("api/conversion/fails-with-its-webhook") {
     api::ApiStatus failure;
     t.Once([&] { failure = t.MustFail(t.Get(kind.second, name), 500, "", why); });
     const std::string start = "conversion webhook for " + kind.first.GroupVersion() + ", Kind=Site ";
-    t.Expect(failure.message().starts_with(start), failure.message());
+    t.ExpectSays(failure.message(), start);
     t.MustGet(kind.first, name);
     mood = Mood::kFine;
     t.MustGet(kind.second, name);
   };
-  fails(Mood::kRefuses, "a", "failed: no such port");
+  fails(Mood::kRefuses, "a", "failed: no-such-port");
   fails(Mood::kForgets, "b", "returned 0 objects, expected 1");
   fails(Mood::kRenames, "c", "must have the same name: c != other");
   Leave(t, kind);

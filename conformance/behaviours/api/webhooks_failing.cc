@@ -56,8 +56,8 @@ BEHAVIOUR("api/webhook/failures-refuse-or-are-ignored") {
   for (const Failure& failure : failures) {
     current = failure.name;
     const std::string message = RefusalOf(t, kConfigMaps, ConfigMap("a")).message();
-    t.Expect(message.starts_with(start), failure.name + ": " + message);
-    t.Expect(message.find(failure.why) != std::string::npos, failure.name + ": " + message);
+    t.ExpectSays(message, start);
+    t.ExpectSays(message, failure.why);
   }
   t.Step("with failurePolicy Ignore");
   const OwnWebhook ignored(t, [](const Value&) { return WebhookAnswer{.body = "hello", .delay = {}}; });
@@ -76,8 +76,7 @@ BEHAVIOUR("api/webhook/must-be-who-it-is-trusted-to-be") {
   const Value hook = webhook.Hook("strange", kCreate, kObjects);
   Configure(t, WebhookKind::kValidating, Arr({hook.With({"clientConfig", "caBundle"}, other.server().CaBundle())}));
   const api::ApiStatus refusal = AwaitWebhookRefusal(t, kConfigMaps, ConfigMap("a"));
-  t.Expect(refusal.message().find("tls: failed to verify certificate: x509: ") != std::string::npos,
-           "it says why: " + refusal.message());
+  t.ExpectSays(refusal.message(), "tls: failed to verify certificate: x509: ");
   t.Expect(webhook.questions().empty(), "the webhook learns nothing");
 }
 
@@ -95,7 +94,7 @@ BEHAVIOUR("api/webhook/that-cannot-be-reached-closes-the-door") {
   Configure(t, WebhookKind::kValidating, Arr({hook}));
   const api::ApiStatus refusal = AwaitWebhookRefusal(t, kConfigMaps, ConfigMap("a"));
   t.ExpectEq(int64_t{refusal.code()}, int64_t{500}, "code");
-  t.Expect(refusal.message().find("service \"none\" not found") != std::string::npos, refusal.message());
+  t.ExpectSays(refusal.message(), "service \"none\" not found");
 }
 
 BEHAVIOUR("api/webhook/has-its-time") {
@@ -107,7 +106,7 @@ BEHAVIOUR("api/webhook/has-its-time") {
   const Value hook = webhook.Hook("slow", kCreate, kObjects).With("timeoutSeconds", 1);
   const std::string name = Configure(t, WebhookKind::kValidating, Arr({hook}));
   const api::ApiStatus refusal = AwaitWebhookRefusal(t, kConfigMaps, ConfigMap("a"));
-  t.Expect(refusal.message().find("?timeout=1s\": context deadline exceeded") != std::string::npos, refusal.message());
+  t.ExpectSays(refusal.message(), "?timeout=1s\": context deadline exceeded");
   const auto set = [&](std::string_view field, const Value& value) {
     t.MustPatch(client::kValidatingWebhookConfigurations, name, client::PatchType::kJson,
                 Arr({Obj({{"op", "replace"}, {"path", "/webhooks/0/" + std::string(field)}, {"value", value}})}));
@@ -155,7 +154,7 @@ BEHAVIOUR("api/webhook/dry-runs-have-no-side-effects") {
 BEHAVIOUR("api/webhook/warns-clients") {
   const OwnWebhook webhook(t, [](const Value& question) {
     const Value review = *api::ParseJson(Allow(question).body);
-    return WebhookAnswer::Of(review.With({"response", "warnings"}, Arr({"this is \"old\""})));
+    return WebhookAnswer::Of(review.With({"response", "warnings"}, Arr({"this-is-\"old\""})));
   });
   Configure(t, WebhookKind::kValidating, Arr({webhook.Hook("warns", kCreate, kObjects)}));
   std::string warning;
@@ -167,7 +166,7 @@ BEHAVIOUR("api/webhook/warns-clients") {
     warning = answer.headers.Get("warning");
     return !warning.empty();
   });
-  t.ExpectEq(warning, "299 - \"this is \\\"old\\\"\"", "warning");
+  t.ExpectEq(warning, "299 - \"this-is-\\\"old\\\"\"", "warning");
 }
 
 BEHAVIOUR("api/webhook/configurations-get-defaults-and-are-checked") {
@@ -183,10 +182,10 @@ BEHAVIOUR("api/webhook/configurations-get-defaults-and-are-checked") {
   t.ExpectEq(filled["failurePolicy"], "Fail", "failurePolicy");
   t.ExpectEq(filled["matchPolicy"], "Equivalent", "matchPolicy");
   t.ExpectEq(filled["timeoutSeconds"], 10, "timeoutSeconds");
-  t.ExpectError(create(hook.With("timeoutSeconds", 31)), 422, "Invalid", "webhooks[0].timeoutSeconds");
-  t.ExpectError(create(hook.Without("sideEffects")), 422, "Invalid", "webhooks[0].sideEffects");
-  t.ExpectError(create(hook.With({"clientConfig", "url"}, "https://webhook.test/check?a=b")), 422, "Invalid",
-                "query parameters are not permitted");
+  t.ExpectInvalid(create(hook.With("timeoutSeconds", 31)), "webhooks[0].timeoutSeconds");
+  t.ExpectInvalid(create(hook.Without("sideEffects")), "webhooks[0].sideEffects");
+  t.ExpectInvalid(create(hook.With({"clientConfig", "url"}, "https://webhook.test/check?a=b")),
+                  "webhooks[0].clientConfig.url", "query parameters are not permitted");
 }
 
 }  // namespace kp::conformance

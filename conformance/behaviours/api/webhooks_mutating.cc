@@ -85,7 +85,7 @@ BEHAVIOUR("api/webhook/what-it-makes-must-be-valid") {
              "code for a path that is not there");
   const api::ApiStatus refusal = RefusalOf(t, client::kSecrets, Named("a").With("stringData", kStart));
   t.ExpectEq(refusal.reason(), "InternalError", "reason");
-  t.Expect(refusal.message().starts_with("Internal error occurred: "), refusal.message());
+  t.ExpectSays(refusal.message(), "Internal error occurred: ");
 }
 
 BEHAVIOUR("api/webhook/is-asked-again-after-changes") {

@@ -16,7 +16,7 @@ WebhookAnswer DenyBad(const Value& question) {
   const Value& request = question["request"];
   const Value& object = request["object"].is_null() ? request["oldObject"] : request["object"];
   if (object["data"]["quality"].AsString() != "bad") return Allow(question);
-  return Deny(question, Obj({{"code", 403}, {"reason", "Forbidden"}, {"message", "it is bad"}}));
+  return Deny(question, Obj({{"code", 403}, {"reason", "Forbidden"}, {"message", "it-is-bad"}}));
 }
 
 Value OfQuality(std::string_view name, std::string_view quality) {
@@ -30,7 +30,7 @@ BEHAVIOUR("api/webhook/refuses-writes") {
   const std::string name =
       Configure(t, WebhookKind::kValidating, Arr({webhook.Hook("quality", kWrites, Arr({"configmaps"}))}));
   const api::ApiStatus refusal = AwaitWebhookRefusal(t, kConfigMaps, OfQuality("a", "bad"));
-  t.ExpectEq(refusal.message(), "admission webhook \"quality.example.com\" denied the request: it is bad", "message");
+  t.ExpectSays(refusal.message(), "admission webhook \"quality.example.com\" denied the request: it-is-bad");
   t.ExpectEq(int64_t{refusal.code()}, int64_t{403}, "code");
   const std::string denied = "denied the request";
   t.Step("every way to write");
@@ -55,7 +55,7 @@ BEHAVIOUR("api/webhook/refuses-deletions") {
   const std::string name =
       Configure(t, WebhookKind::kValidating, Arr({webhook.Hook("quality", kWrites, Arr({"configmaps"}))}));
   (void)AwaitWebhookRefusal(t, kConfigMaps, OfQuality("c", "bad"));
-  t.ExpectError(t.Delete(kConfigMaps, "z"), 403, "Forbidden", "it is bad");
+  t.ExpectErrorWithOwnText(t.Delete(kConfigMaps, "z"), 403, "Forbidden", "it-is-bad");
   // Upstream stops at the first refusal, so that object is the last one.
   t.Step("a collection: each object is asked about");
   const Exchange answer = Send(t, "DELETE", PathTo(t, kConfigMaps) + "?labelSelector=old%3Dyes");
@@ -71,8 +71,7 @@ BEHAVIOUR("api/webhook/receives-the-request") {
   Configure(t, WebhookKind::kValidating, Arr({webhook.Hook("all", kWrites, Arr({"services"}))}));
   const Value service = Service("a", Obj({{"app", "web"}}));
   const api::ApiStatus refusal = AwaitWebhookRefusal(t, client::kServices, service);
-  t.ExpectEq(refusal.message(), "admission webhook \"all.example.com\" denied the request without explanation",
-             "message");
+  t.ExpectSays(refusal.message(), "admission webhook \"all.example.com\" denied the request without explanation");
   t.ExpectEq(int64_t{refusal.code()}, int64_t{400}, "code");
   const Value review = webhook.questions().back();
   t.ExpectEq(review["apiVersion"], "admission.k8s.io/v1", "apiVersion");
@@ -163,7 +162,7 @@ BEHAVIOUR("api/webhook/follows-its-conditions") {
                         {"value", Arr({condition("broken", "object.data.none == 'x'")})}})}));
   t.Eventually("its failure refuses the request", [&] {
     const api::ApiStatus refusal = RefusalOf(t, kConfigMaps, ConfigMap("b", Obj({{"key", "value"}})));
-    return refusal.message().find("no such key: none") != std::string::npos;
+    return t.Says(refusal.message(), "no such key: none");
   });
 }
 

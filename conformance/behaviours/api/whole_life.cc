@@ -120,7 +120,45 @@ void ExpectWritableStatus(Context& t, const KindSample& sample) {
   t.EventuallyGone(resource, name);
 }
 
+// Adds an operation that tests each value of the document that has no parts, also an empty object or list.
+void AddTests(const Value& value, const std::string& path, std::vector<Value>& tests) {
+  for (const api::Member& member : value.members()) {
+    const std::string_view key = member.key.text();
+    if (key.find_first_of("/~") == std::string_view::npos && key != "managedFields" && !member.value.is_null())
+      AddTests(member.value, path + "/" + std::string(key), tests);
+  }
+  for (size_t i = 0; i < value.items().size(); ++i) AddTests(value[i], path + "/" + std::to_string(i), tests);
+  if (value.members().empty() && value.items().empty())
+    tests.push_back(Obj({{"op", "test"}, {"path", path}, {"value", value}}));
+}
+
+// A controller may change the object between the read and the patch.
+void ExpectPatchedAsRead(Context& t, const KindSample& sample, const std::string& subresource, const Value& change) {
+  t.Eventually("a JSON patch applies to the object as it is read", [&] {
+    std::vector<Value> operations;
+    AddTests(t.MustGet(sample.resource, NameOf(sample.object)), "", operations);
+    operations.push_back(change);
+    const auto patched = t.Patch(sample.resource, NameOf(sample.object), PatchType::kJson, Value::Array(operations),
+                                 subresource, {.dry_run = true});
+    if (!patched.ok()) t.Step(patched.error().ToString());
+    return patched.ok();
+  });
+}
+
 }  // namespace
+
+BEHAVIOUR("api/kind/each-takes-json-patches-of-what-it-shows") {
+  ForEachSample(t, [&](const KindSample& sample) {
+    t.MustCreate(sample.resource, sample.object);
+    ExpectPatchedAsRead(t, sample, "", Obj({{"op", "add"}, {"path", "/metadata/labels/patched"}, {"value", "yes"}}));
+    if (!sample.status.is_null()) {
+      const api::Member& field = sample.status.members()[0];
+      const std::string path = "/status/" + std::string(field.key.text());
+      ExpectPatchedAsRead(t, sample, "status", Obj({{"op", "add"}, {"path", path}, {"value", field.value}}));
+    }
+    t.MustDelete(sample.resource, NameOf(sample.object), kAtOnce);
+  });
+}
 
 BEHAVIOUR("api/kind/each-has-a-whole-life") {
   ForEachSample(t, [&](const KindSample& sample) {

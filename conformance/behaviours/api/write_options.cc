@@ -86,7 +86,7 @@ BEHAVIOUR("api/write/strict-validation-names-unknown-and-duplicate-fields") {
   for (const char* part :
        {"strict decoding error", "unknown field \"spek\"", "unknown field \"metadata.colour\"",
         "unknown field \"spec.containers[0].imgae\"", "duplicate field \"spec.containers[0].workingDir\""}) {
-    t.Expect(message.find(part) != std::string::npos, std::string(part) + " in: " + message);
+    t.ExpectSays(message, part);
   }
 }
 
@@ -96,8 +96,7 @@ BEHAVIOUR("api/write/strict-validation-is-for-changes-too") {
   const std::string whole =
       api::ToJson(stored.With("apiVersion", "v1").With("kind", "ConfigMap").With("colour", "red"));
   const Exchange put = MustSend(t, "PUT", target, 400, {.content_type = "application/json", .body = whole});
-  t.Expect(put.body["message"].str().find("strict decoding error: unknown field \"colour\"") != std::string::npos,
-           "the field is named: " + put.text);
+  t.ExpectSays(put.body["message"].AsString(), "strict decoding error: unknown field \"colour\"");
   for (const auto& [type, patch] : {std::pair("merge-patch", R"({"colour": "red"})"),
                                     {"strategic-merge-patch", R"({"colour": "red"})"},
                                     {"json-patch", R"([{"op": "add", "path": "/colour", "value": "red"}])"}}) {
@@ -113,7 +112,7 @@ BEHAVIOUR("api/write/unknown-fields-are-warned-of-and-dropped") {
   for (const char* query : {"", "&fieldValidation=Warn"}) {
     Exchange answer = Sloppy(t, query, 201);
     std::string warnings = Warnings(answer);
-    t.Expect(warnings.find("299 ") == 0 && warnings.find("unknown field \\\"spek\\\"") != std::string::npos,
+    t.Expect(warnings.find("299 ") == 0 && t.Says(warnings, "unknown field \\\"spek\\\""),
              "a warning about the unknown field: " + warnings);
     t.Expect(!answer.body.Has("spek") && !answer.body["metadata"].Has("colour"), "unknown fields are dropped");
     t.ExpectEq(ContainerOf(answer.body, "c")["workingDir"], "/j", "the last value of a duplicate key is used");
@@ -164,7 +163,7 @@ BEHAVIOUR("api/subresource/scale-changes-replicas-only") {
   api::ApiStatus negative =
       t.MustFail(t.Update(kReplicaSets, wanted.With({"spec", "replicas"}, -1), "scale"), 422, "Invalid");
   ExpectCause(t, negative, "spec.replicas");
-  t.Expect(negative.message().find("Scale.autoscaling") == 0, "the error names the Scale: " + negative.message());
+  t.ExpectSays(negative.message(), "Scale.autoscaling");
   t.ExpectError(t.Get(kReplicaSets, "none", "scale"), 404, "NotFound");
 }
 

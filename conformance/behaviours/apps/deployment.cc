@@ -378,7 +378,8 @@ BEHAVIOUR("apps/deployment/selector-is-immutable") {
   Value changed = Obj({{"app", "web"}, {"more", "x"}});
   Value patch = Obj({{"spec", Obj({{"selector", Obj({{"matchLabels", changed}})},
                                    {"template", Obj({{"metadata", Obj({{"labels", changed}})}})}})}});
-  t.ExpectError(t.Patch(kDeployments, "web", client::PatchType::kMerge, patch), 422, "Invalid", "field is immutable");
+  t.ExpectInvalid(t.Patch(kDeployments, "web", client::PatchType::kMerge, patch), "spec.selector",
+                  "field is immutable");
 }
 
 BEHAVIOUR("apps/deployment/defaults") {

@@ -24,10 +24,10 @@ void AllowPods(Context& t, const char* number) {
                      [](const Value& quota) { return !quota["status"]["used"].empty(); });
 }
 
-bool HasFailure(const Value& workload) {
+bool HasFailure(Context& t, const Value& workload) {
   const Value& failure = ConditionOf(workload, "ReplicaFailure");
   return failure["status"] == Value("True") && failure["reason"] == Value("FailedCreate") &&
-         failure["message"].str().find("exceeded quota: few") != std::string::npos;
+         t.Says(failure["message"].AsString(), "exceeded quota: few");
 }
 
 void Resize(Context& t, const client::Resource& resource, int replicas) {
@@ -74,13 +74,15 @@ BEHAVIOUR("apps/deployment/shares-a-new-size-in-proportion") {
 BEHAVIOUR("apps/deployment/says-why-it-has-no-pods") {
   AllowPods(t, "0");
   t.MustCreate(kDeployments, Deployment("shared", 1, SharedLabels()));
-  t.EventuallyObject(kDeployments, "shared", "its condition has the reason of its ReplicaSet", HasFailure);
+  t.EventuallyObject(kDeployments, "shared", "its condition has the reason of its ReplicaSet",
+                     [&](const Value& now) { return HasFailure(t, now); });
 }
 
 BEHAVIOUR("apps/replicationcontroller/says-why-it-lacks-pods") {
   AllowPods(t, "2");
   t.MustCreate(kReplicationControllers, Controller(3));
-  t.EventuallyObject(kReplicationControllers, "shared", "its condition has the reason", HasFailure);
+  t.EventuallyObject(kReplicationControllers, "shared", "its condition has the reason",
+                     [&](const Value& now) { return HasFailure(t, now); });
   Resize(t, kReplicationControllers, 2);
   t.EventuallyObject(kReplicationControllers, "shared", "the condition is gone with the third replica",
                      [](const Value& now) { return ConditionOf(now, "ReplicaFailure").is_null(); });
@@ -100,7 +102,8 @@ BEHAVIOUR("apps/replicationcontroller/reports-status") {
 BEHAVIOUR("apps/replicaset/stops-at-the-first-refusal") {
   AllowPods(t, "0");
   const Value set = t.MustCreate(client::kReplicaSets, ReplicaSet("shared", 200, SharedLabels()));
-  t.EventuallyObject(client::kReplicaSets, "shared", "the server has refused a pod", HasFailure);
+  t.EventuallyObject(client::kReplicaSets, "shared", "the server has refused a pod",
+                     [&](const Value& now) { return HasFailure(t, now); });
   t.Eventually("events tell it", [&] { return !EventsAbout(t, set, "FailedCreate").empty(); });
   t.Sleep(1s);
   int64_t refused = 0;

@@ -39,6 +39,8 @@ void ExpectOldRevisionAgain(Context& t, const Value& first, const std::function<
   };
   await_rollout();
   const std::string old = NameOf(revisions().at(0));
+  t.ExpectEq(revisions().at(0)["data"]["spec"]["template"], first["spec"]["template"].With("$patch", "replace"),
+             "the template in the revision, which kubectl compares with that of its owner");
   Restart(t, resource, NameOf(first));
   await_rollout();
   t.Step("restore the first template, like rollout undo");

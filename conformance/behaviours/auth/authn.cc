@@ -80,7 +80,7 @@ BEHAVIOUR("auth/authn/foreign-certificate-names-nobody") {
       // Upstream answers; a server that ends the handshake says the same.
       const bool answered = answer.error().message().find("tls") == std::string::npos;
       // A proxy that terminates TLS refuses the certificate with 400, or passes the request on without it.
-      const bool is_nobody = answer.error().message().find("User \"system:anonymous\"") != std::string::npos;
+      const bool is_nobody = answer.error().message().find("system:anonymous") != std::string::npos;
       if (IsRemote(t) && (is_nobody || answer.error().code() == 400)) return;
       if (answered) t.ExpectError(answer, 401, "Unauthorized");
     });
@@ -99,8 +99,7 @@ BEHAVIOUR("auth/authn/nobody-may-read-objects") {
     // Upstream lets anonymous requests in as system:anonymous unless that is switched off.
     if (answer.status == 401) return;
     t.ExpectEq(answer.status, 403, "the response without credentials");
-    t.Expect(answer.body["message"].AsString().find("User \"system:anonymous\"") != std::string_view::npos,
-             "the message names system:anonymous: " + answer.text);
+    t.ExpectSays(answer.body["message"].AsString(), "User \"system:anonymous\"");
     // An administrator may take this away from everybody.
     if (may_read_version)
       t.ExpectEq(MustSend(t, "GET", "/version", 200).body["major"], "1", "what anonymous users may read");
@@ -127,12 +126,11 @@ BEHAVIOUR("auth/authn/impersonation-needs-its-verb") {
                [&] { return status_as({.bearer_token = token, .acts_as = friendly}, kConfigMaps).status == 200; });
   Exchange more = status_as({.bearer_token = token, .acts_as = friendly}, kSecrets);
   t.ExpectEq(more.status, 403, "what the friend is not allowed to do");
-  t.Expect(more.text.find("User \\\"" + friendly + "\\\"") != std::string::npos,
-           "the message names the friend: " + more.text);
+  t.ExpectSays(more.body["message"].AsString(), "User " + Quote(friendly));
   t.ExpectEq(status_as({.bearer_token = token}, kConfigMaps).status, 403, "what the user is not allowed to do itself");
   Exchange other = status_as({.bearer_token = token, .acts_as = "somebody-else"}, kConfigMaps);
   t.ExpectEq(other.status, 403, "impersonating another user");
-  t.Expect(other.text.find("impersonate") != std::string::npos, "the verb is named: " + other.text);
+  t.ExpectSays(other.text, "impersonate");
   fixtures::Identity grouped{.bearer_token = token, .acts_as = friendly, .acts_as_groups = {"system:masters"}};
   t.ExpectEq(status_as(grouped, kSecrets).status, 403, "with a group that the user may not impersonate");
 }
@@ -159,8 +157,7 @@ BEHAVIOUR("auth/authn/impersonation-can-be-limited-to-some-requests") {
                [&] { return list_as(friendly, kConfigMaps).status == 200; });
   const Exchange more = list_as(friendly, kSecrets);
   t.ExpectEq(more.status, 403, "what the friend may do, but not the user in the friend's name");
-  t.Expect(more.text.find("cannot impersonate-on:user-info:list resource") != std::string::npos,
-           "the verb is named: " + more.text);
+  t.ExpectSays(more.text, "cannot impersonate-on:user-info:list resource");
   t.ExpectEq(list_as("somebody-else", kConfigMaps).status, 403, "acting as somebody else");
 }
 

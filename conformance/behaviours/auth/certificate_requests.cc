@@ -129,9 +129,9 @@ BEHAVIOUR("auth/certificates/decision-stands") {
   Approve(t, name);
   const Value approved = read();
   t.Expect(!ConditionOf(approved, "Approved")["lastUpdateTime"].empty(), "the condition has a time");
-  t.ExpectError(decide(Decided(approved, "Denied")), 422, "Invalid", "mutually exclusive");
-  t.ExpectError(decide(approved.With({"status", "conditions"}, Value::EmptyArray())), 422, "Invalid",
-                "may not remove a condition");
+  t.ExpectInvalid(decide(Decided(approved, "Denied")), "status.conditions", "Denied");
+  t.ExpectInvalid(decide(approved.With({"status", "conditions"}, Value::EmptyArray())), "status.conditions",
+                  "may not remove a condition");
   t.ExpectEq(read()["status"], approved["status"], "the status after the refusals");
 }
 
@@ -144,7 +144,7 @@ BEHAVIOUR("auth/certificates/certificate-is-set-once") {
   };
   t.ExpectError(sign("no certificate"), 422, "Invalid");
   t.Must(sign(SomeCertificate('a')), "sign");
-  t.ExpectError(sign(SomeCertificate('b')), 422, "Invalid", "may not modify existing certificate");
+  t.ExpectInvalid(sign(SomeCertificate('b')), "status.certificate", "may not modify existing certificate");
   t.ExpectEq(CertificateIn(t.MustGet(kCertificateSigningRequests, name)), SomeCertificate('a'), "the certificate");
 }
 

@@ -83,7 +83,7 @@ BEHAVIOUR("auth/webhooks/say-what-users-may-do") {
   const auto identities = StartIdentities(t, Nothing, [&](const Value& spec) {
     const bool is_allowed =
         spec["user"] == Value(user) && spec["resourceAttributes"]["resource"] == Value("configmaps");
-    return Obj({{"allowed", is_allowed}, {"reason", "the webhook says so"}});
+    return Obj({{"allowed", is_allowed}, {"reason", "the-webhook-says-so"}});
   });
   const std::string path = PathTo(t, client::kConfigMaps);
   t.Once([&] {
@@ -91,7 +91,7 @@ BEHAVIOUR("auth/webhooks/say-what-users-may-do") {
       for (int i = 0; i < 3; ++i) MustSend(t, "GET", path, 200);
       t.ExpectEq(identities->asked("/access"), 1, "questions");
       const Exchange refused = MustSend(t, "GET", PathTo(t, client::kSecrets), 403);
-      t.Expect(refused.text.find("the webhook says so") != std::string::npos, "the refusal has the webhook's reason");
+      t.Expect(refused.text.find("the-webhook-says-so") != std::string::npos, "the refusal has the webhook's reason");
     });
     const Value attributes = Obj({{"verb", "create"}, {"resource", "configmaps"}, {"namespace", t.ns()}});
     const Value review = Obj({{"apiVersion", "authorization.k8s.io/v1"},

@@ -42,8 +42,7 @@ BEHAVIOUR("auth/rbac/denies-what-nothing-allows") {
                       "\" cannot delete resource \"replicasets\" in API group \"apps\"");
     t.ExpectError(t.GetAt({client::kNodes, "", "node-1", ""}), 403, "Forbidden", "at the cluster scope");
     Exchange metrics = MustSend(t, "GET", "/metrics", 403);
-    t.Expect(metrics.body["message"].AsString().find("cannot get path \"/metrics\"") != std::string_view::npos,
-             "the message names the path: " + metrics.text);
+    t.ExpectSays(metrics.body["message"].AsString(), "cannot get path \"/metrics\"");
   });
   t.ExpectError(t.Get(kConfigMaps, "a"), 404, "NotFound");
 }

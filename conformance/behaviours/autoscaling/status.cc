@@ -28,7 +28,7 @@ BEHAVIOUR("autoscaling/status/says-what-was-seen-and-done") {
   t.Expect(HasCondition(scaler, "AbleToScale", "True"), "it is able to scale");
   t.Eventually("an event about the change", [&] {
     for (const Value& event : EventsAbout(t, scaler, "SuccessfulRescale")) {
-      if (event["message"].AsString().starts_with("New size: 3; reason: external metric jobs")) return true;
+      if (t.Says(event["message"].AsString(), "New size: 3; reason: external metric jobs")) return true;
     }
     return false;
   });
@@ -37,8 +37,7 @@ BEHAVIOUR("autoscaling/status/says-what-was-seen-and-done") {
 BEHAVIOUR("autoscaling/status/a-missing-target") {
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}));
   const Value scaler = AwaitCondition(t, "AbleToScale", "False FailedGetScale");
-  t.Expect(ConditionOf(scaler, "AbleToScale")["message"].AsString().find("\"web\" not found") != std::string_view::npos,
-           "the message names the target");
+  t.ExpectSays(ConditionOf(scaler, "AbleToScale")["message"].AsString(), "\"web\" not found");
 }
 
 BEHAVIOUR("autoscaling/status/a-repeated-refusal-keeps-the-transition-time") {
@@ -58,8 +57,8 @@ BEHAVIOUR("autoscaling/status/a-repeated-refusal-keeps-the-transition-time") {
   t.MustPatch(kHorizontalPodAutoscalers, "web", client::PatchType::kMerge, Obj({{"spec", Obj({{"minReplicas", 7}})}}));
   const Value scaler = t.EventuallyObject(
       kHorizontalPodAutoscalers, "web", "the new size has been refused",
-      [](const Value& now) {
-        return ConditionOf(now, "AbleToScale")["message"].AsString().find("Invalid value: 7") != std::string_view::npos;
+      [&](const Value& now) {
+        return t.Says(ConditionOf(now, "AbleToScale")["message"].AsString(), "Invalid value: 7");
       },
       60s);
   t.ExpectEq(ConditionOf(scaler, "AbleToScale")["lastTransitionTime"], condition["lastTransitionTime"],
@@ -75,10 +74,10 @@ BEHAVIOUR("autoscaling/status/a-container-without-request") {
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({CpuMetric(50)}));
   const Value scaler = t.EventuallyObject(
       kHorizontalPodAutoscalers, "web", "it names the container",
-      [](const Value& now) {
+      [&](const Value& now) {
         const Value& active = ConditionOf(now, "ScalingActive");
         return active["reason"] == Value("FailedGetResourceMetric") &&
-               active["message"].AsString().find("missing request for cpu in container c") != std::string_view::npos;
+               t.Says(active["message"].AsString(), "missing request for cpu in container c");
       },
       180s);
   t.Expect(HasCondition(scaler, "ScalingActive", "False"), "scaling is not active");

@@ -91,7 +91,7 @@ BEHAVIOUR("batch/job/success-policy-needs-completions") {
   const auto result = SendAbortable(t, [&](const auto& done) {
     t.cluster().client().Create(jobs, job.With("apiVersion", "batch/v1").With("kind", "Job"), {}, done);
   });
-  t.ExpectError(result, 422, "Invalid", "spec.completions");
+  t.ExpectInvalid(result, "spec.completions");
 }
 
 }  // namespace kp::conformance

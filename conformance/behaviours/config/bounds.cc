@@ -13,7 +13,7 @@ void AwaitQuotaAdmission(Context& t) {
   t.MustCreate(client::kResourceQuotas, Named(name).With({"spec", "hard", "count/limitranges"}, "0"));
   t.Eventually("admission enforces a later quota", [&] {
     const auto made = t.Create(client::kLimitRanges, Named(name), {.dry_run = true});
-    return !made.ok() && made.error().message().find("exceeded quota: " + name) != std::string::npos;
+    return !made.ok() && t.Says(made.error().message(), "exceeded quota: " + name);
   });
   t.MustDelete(client::kResourceQuotas, name);
 }

@@ -29,7 +29,7 @@ void CreateWithinQuota(Context& t, const client::Resource& resource, const Value
   Context::ApiResult made = Value();
   t.Eventually("the quota admits " + NameOf(object), [&] {
     made = t.Create(resource, object);
-    return made.ok() || made.error().message().find("exceeded quota") == std::string::npos;
+    return made.ok() || made.error().code() != 403;
   });
   t.Must(made, "create " + resource.plural + "/" + NameOf(object));
 }
@@ -231,10 +231,10 @@ BEHAVIOUR("config/quota/limits-what-there-is") {
 BEHAVIOUR("apps/replicaset/says-why-it-has-no-pods") {
   LimitUse(t, "few", Obj({{"pods", "1"}}));
   const Value set = t.MustCreate(client::kReplicaSets, ReplicaSet("a", 2, Obj({{"app", "a"}})));
-  t.EventuallyObject(client::kReplicaSets, "a", "its condition has the reason", [](const Value& now) {
+  t.EventuallyObject(client::kReplicaSets, "a", "its condition has the reason", [&](const Value& now) {
     const Value& failure = ConditionOf(now, "ReplicaFailure");
     return failure["status"].AsString() == "True" && failure["reason"].AsString() == "FailedCreate" &&
-           failure["message"].str().find("exceeded quota: few") != std::string::npos;
+           t.Says(failure["message"].AsString(), "exceeded quota: few");
   });
   t.Eventually("there is an event", [&] { return !EventsAbout(t, set, "FailedCreate").empty(); });
   t.MustPatch(kResourceQuotas, "few", PatchType::kMerge, Obj({{"spec", Obj({{"hard", Obj({{"pods", "2"}})}})}}));

@@ -36,7 +36,7 @@ void TryPod(Context& t, const Value& pod, std::string_view denial) {
 void AwaitPodDenial(Context& t, const Value& pod, const std::string& denial) {
   t.Eventually("a pod is rejected with: " + denial, [&] {
     const auto result = t.Create(kPods, pod, {.dry_run = true});
-    return !result.ok() && result.error().message().find(denial) != std::string::npos;
+    return !result.ok() && t.Says(result.error().message(), denial);
   });
 }
 
@@ -177,7 +177,7 @@ BEHAVIOUR("config/limits/do-not-reach-a-namespace-with-a-similar-name") {
   const auto await_denial = [&](const Value& pod, std::string_view denial) {
     t.Eventually("the other namespace rejects the pod", [&] {
       const auto result = t.CreateAt({kPods, other, "", ""}, pod, {.dry_run = true});
-      return !result.ok() && result.error().message().find(denial) != std::string::npos;
+      return !result.ok() && t.Says(result.error().message(), denial);
     });
   };
   t.Must(t.CreateAt({kLimitRanges, other, "", ""}, RangeOf("[{type: Container, max: {cpu: 80m}}]")), "create a range");
@@ -228,7 +228,7 @@ BEHAVIOUR("config/limits/apply-to-every-update-of-a-claim") {
   const Value patch = Parsed("{metadata: {labels: {a: b}}}");
   t.Eventually("a new label is rejected", [&] {
     const auto result = t.Patch(kPersistentVolumeClaims, "a", PatchType::kMerge, patch, "", {.dry_run = true});
-    return !result.ok() && result.error().message().find("maximum storage usage") != std::string::npos;
+    return !result.ok() && t.Says(result.error().message(), "maximum storage usage");
   });
   t.MustDelete(kPersistentVolumeClaims, "a");
   t.EventuallyGone(kPersistentVolumeClaims, "a");

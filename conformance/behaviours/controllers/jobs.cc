@@ -361,7 +361,7 @@ BEHAVIOUR("batch/job/may-be-placed-as-it-is-resumed") {
   Edit(t, kJobs, "task", "spec: {suspend: false, template: {spec: {nodeSelector: {rack: a}}}}");
   ExpectFields(t, t.MustGet(kPods, AwaitActivePods(t, "app=task", 1)[0]), "spec: {nodeSelector: {rack: a}}");
   const Value move = Fields("spec: {template: {spec: {nodeSelector: {rack: b}}}}");
-  t.ExpectError(t.Patch(kJobs, "task", client::PatchType::kMerge, move), 422, "Invalid", "field is immutable");
+  t.ExpectInvalid(t.Patch(kJobs, "task", client::PatchType::kMerge, move), "spec.template", "field is immutable");
 }
 
 }  // namespace kp::conformance::scenario

@@ -147,7 +147,7 @@ BEHAVIOUR("gc/workload/a-job-warns-that-its-pods-stay") {
     t.EventuallyGone(client::kJobs, "j");
     return text;
   };
-  t.Expect(warning("").find("child pods are preserved by default") != std::string::npos, "there is a warning");
+  t.ExpectSays(warning(""), "child pods are preserved by default");
   t.ExpectEq(warning("?propagationPolicy=Background"), "", "the warning, if the client says what it wants");
 }
 

@@ -93,8 +93,7 @@ BEHAVIOUR("manifests/roadmap/mistakes-are-named-and-nothing-is-stored") {
       continue;
     }
     t.Expect(answer->status >= 400 && answer->status < 500, row.name + " is refused");
-    t.Expect(answer->body.find(row.error) != std::string::npos,
-             row.name + " says " + row.error + ", not: " + answer->body);
+    t.ExpectSays(answer->body, row.error);
   }
   for (const char* kind : {"Pod", "Deployment", "Service"}) {
     const std::string version = std::string_view(kind) == "Deployment" ? "apps/v1" : "v1";

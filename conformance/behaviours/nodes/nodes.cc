@@ -139,7 +139,7 @@ std::string AwaitUnschedulable(Context& t, std::string_view name, std::string_vi
   Value pod = t.EventuallyObject(kPods, std::string(name), what, [&](const Value& p) {
     const Value& condition = ConditionOf(p, "PodScheduled");
     return condition["status"].AsString() == "False" && condition["reason"].AsString() == "Unschedulable" &&
-           condition["message"].AsString().find(reason) != std::string_view::npos;
+           t.Says(condition["message"].AsString(), reason);
   });
   t.Expect(!IsBound(pod), "the pod has no node");
   return ConditionOf(pod, "PodScheduled")["message"].str();

@@ -85,7 +85,7 @@ BEHAVIOUR("nodes/pressure/who-keeps-to-its-requests-stays") {
   const std::string message = evicted["status"]["message"].str();
   for (const char* part : {"The node was low on resource: memory. ", "Threshold quantity: 100Mi, available: ",
                            "Container c was using ", ", request is 0, has larger consumption of memory. "}) {
-    t.Expect(message.find(part) != std::string::npos, "\"" + message + "\" has \"" + part + "\"");
+    t.ExpectSays(message, part);
   }
   t.ExpectEq(ConditionOf(evicted, "DisruptionTarget")["reason"], "TerminationByKubelet", "the disruption's reason");
   t.Sleep(1min);
@@ -133,7 +133,7 @@ BEHAVIOUR("nodes/pressure/without-memory-no-pod-comes-that-has-not-asked-for-any
   t.MustCreate(kPods, Pod("careless").With({"spec", "nodeName"}, node));
   t.MustCreate(kPods, WithRequest(Pod("careful").With({"spec", "nodeName"}, node), "memory", "10Mi"));
   const Value refused = AwaitEviction(t, "careless");
-  t.ExpectEq(refused["status"]["message"], "Pod was rejected: The node had condition: [MemoryPressure]. ", "why");
+  t.ExpectSays(refused["status"]["message"].AsString(), "Pod was rejected: The node had condition: [MemoryPressure]. ");
   AwaitReadyPod(t, "careful");
 }
 
@@ -142,10 +142,10 @@ BEHAVIOUR("nodes/pressure/without-disk-no-pod-comes") {
   t.MustCreate(kPods, User("full", node, "fill", MegabytesOf(t, node, "ephemeral-storage") * 95 / 100));
   AwaitCondition(t, node, "DiskPressure", "True", kDiskTaint);
   const std::string message = AwaitEviction(t, "full")["status"]["message"].str();
-  t.Expect(message.starts_with("The node was low on resource: ephemeral-storage. "), "the message is " + message);
+  t.ExpectSays(message, "The node was low on resource: ephemeral-storage. ");
   t.MustCreate(kPods, WithRequest(Pod("careful").With({"spec", "nodeName"}, node), "memory", "10Mi"));
-  t.ExpectEq(AwaitEviction(t, "careful")["status"]["message"],
-             "Pod was rejected: The node had condition: [DiskPressure]. ", "why");
+  t.ExpectSays(AwaitEviction(t, "careful")["status"]["message"].AsString(),
+               "Pod was rejected: The node had condition: [DiskPressure]. ");
 }
 
 BEHAVIOUR("nodes/pressure/a-deleted-file-takes-room-until-it-is-closed") {

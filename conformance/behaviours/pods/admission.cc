@@ -241,7 +241,7 @@ BEHAVIOUR("pods/update/deadline-may-only-shrink") {
     return t.Patch(kPods, "p", client::PatchType::kMerge, Obj({{"spec", Obj({{"activeDeadlineSeconds", seconds}})}}));
   };
   t.ExpectEq(t.Must(set(50), "lower the deadline")["spec"]["activeDeadlineSeconds"], 50, "the lower deadline");
-  t.ExpectError(set(60), 422, "Invalid", "must be less than or equal to previous value");
+  t.ExpectInvalid(set(60), "spec.activeDeadlineSeconds", "must be less than or equal to previous value");
 }
 
 BEHAVIOUR("pods/update/counts-changes-of-the-spec") {
@@ -283,20 +283,20 @@ BEHAVIOUR("pods/update/gates-may-only-go") {
     return t.Patch(kPods, "p", client::PatchType::kMerge, Obj({{"spec", spec}}));
   };
   const Value pod = Pod("p").With({"spec", "schedulingGates"}, gates({"a", "b"})["schedulingGates"]);
-  t.ExpectError(t.Create(kPods, pod.With({"spec", "nodeName"}, "n")), 422, "Invalid",
-                "cannot be set until all schedulingGates have been cleared");
+  t.ExpectInvalid(t.Create(kPods, pod.With({"spec", "nodeName"}, "n")), "spec.nodeName",
+                  "cannot be set until all schedulingGates have been cleared");
   t.MustCreate(kPods, pod.With({"spec", "nodeSelector"}, Obj({{"disk", "ssd"}})));
   const api::ApiStatus refused = t.MustFail(change(gates({"a", "c"})), 422, "Invalid", "only deletion is allowed");
   t.Expect(NamesField(refused, "spec.schedulingGates[1].name"), "the cause names the gate: " + refused.ToString());
-  t.ExpectError(change(Obj({{"nodeSelector", Obj({{"disk", "hdd"}})}})), 422, "Invalid",
-                "only additions to spec.nodeSelector");
+  t.ExpectInvalid(change(Obj({{"nodeSelector", Obj({{"disk", "hdd"}})}})), "spec.nodeSelector",
+                  "only additions to spec.nodeSelector");
   t.Must(change(Obj({{"nodeSelector", Obj({{"kubeproof.test/no-node", "has-this"}})}})),
          "narrow the choice of its node");
   t.Must(change(gates({"b"})), "remove a gate");
   t.Must(change(gates({})), "remove the last one");
-  t.ExpectError(change(gates({"b"})), 422, "Invalid", "only deletion is allowed");
-  t.ExpectError(change(Obj({{"nodeSelector", Obj({{"other", "label"}})}})), 422, "Invalid",
-                "pod updates may not change fields");
+  t.ExpectInvalid(change(gates({"b"})), "spec.schedulingGates", "only deletion is allowed");
+  t.ExpectInvalid(change(Obj({{"nodeSelector", Obj({{"other", "label"}})}})), "spec",
+                  "pod updates may not change fields");
 }
 
 BEHAVIOUR("pods/admission/reuses-an-existing-token-volume") {
@@ -336,7 +336,7 @@ BEHAVIOUR("pods/admission/enforces-mountable-secrets") {
   const Value patch = Obj({}).With({"spec", "ephemeralContainers"}, Arr({debugger}));
   t.Eventually("an ephemeral container cannot use the other Secret", [&] {
     const auto result = t.Patch(kPods, "p", client::PatchType::kMerge, patch, "ephemeralcontainers", {.dry_run = true});
-    return !result.ok() && result.error().message().find("does not reference") != std::string::npos;
+    return !result.ok() && t.Says(result.error().message(), "does not reference");
   });
 }
 
@@ -348,7 +348,7 @@ BEHAVIOUR("pods/update/removing-the-last-gate-may-only-narrow") {
                    scenario::Fields("spec: {schedulingGates: null, nodeSelector: {" + selector + "}}"));
   };
   for (const char* selector : {"disk: hdd", "disk: null"}) {
-    t.ExpectError(release(selector), 422, "Invalid", "only additions to spec.nodeSelector");
+    t.ExpectInvalid(release(selector), "spec.nodeSelector", "only additions to spec.nodeSelector");
   }
   scenario::ExpectFields(t, t.Must(release("rack: a"), "remove the gate and add an entry"),
                          "spec: {schedulingGates: null, nodeSelector: {disk: ssd, rack: a}}");

@@ -26,7 +26,7 @@ Context::ApiResult Bind(Context& t, const std::string& pod, std::string_view nod
 // Releases differ in the code: the field is in the message.
 void ExpectRefusal(Context& t, const Context::ApiResult& bound, std::string_view field) {
   const bool refused = !bound.ok() && (bound.error().code() == 500 || bound.error().code() == 422) &&
-                       bound.error().message().find(field) != std::string::npos;
+                       t.Says(bound.error().message(), field);
   t.Expect(refused, "refused because of " + std::string(field) + ", not " + bound.status().ToString());
 }
 

@@ -170,7 +170,7 @@ BEHAVIOUR("pods/trust-bundles/are-waited-for") {
       return ConditionOf(pod, "Ready")["reason"].AsString() == "ContainersNotReady";
     });
     if (InjectedSidecars().names.empty()) {
-      t.ExpectEq(ConditionOf(waiting, "Ready")["message"], "containers with unready status: [c]", "the message");
+      t.ExpectSays(ConditionOf(waiting, "Ready")["message"].AsString(), "containers with unready status: [c]");
     }
     KeepsPhase(t, name, "Pending");
   }
@@ -281,8 +281,8 @@ BEHAVIOUR("pods/certificates/life-has-bounds") {
     return t.Create(kPods, PodWith("p", "podCertificate", {source}, {"sleep"}), {.dry_run = true});
   };
   constexpr int kLongest = 91 * 24 * 3600;
-  t.ExpectError(create(kLongest + 1), 422, "Invalid", "if provided, maxExpirationSeconds must be <= 7862400");
-  t.ExpectError(create(3599), 422, "Invalid", "if provided, maxExpirationSeconds must be >= 3600");
+  t.ExpectInvalid(create(kLongest + 1), "spec.volumes", "if provided, maxExpirationSeconds must be <= 7862400");
+  t.ExpectInvalid(create(3599), "spec.volumes", "if provided, maxExpirationSeconds must be >= 3600");
   t.Must(create(kLongest), "create a pod with the longest life");
   t.Must(create(3600), "create a pod with the shortest life");
 }

@@ -88,8 +88,7 @@ BEHAVIOUR("pods/exec/needs-permission-of-its-own") {
   t.As({.user = user}, [&] {
     const Exchange refused = MustSend(t, "POST", target, 403);
     const std::string_view message = refused.body["message"].AsString();
-    t.Expect(message.find("cannot create resource \"pods/exec\"") != std::string_view::npos,
-             "the message names the subresource: " + std::string(message));
+    t.ExpectSays(message, "cannot create resource \"pods/exec\"");
   });
 }
 

@@ -61,7 +61,7 @@ BEHAVIOUR("pods/image/status-says-why-it-is-missing") {
   });
   const std::string message = WaitingOf(pod)["message"].str();
   t.Expect(message.find(image) != std::string::npos, "its status names the image: " + message);
-  t.Expect(message.find("ErrImagePull: ") != std::string::npos, "its status has the error: " + message);
+  t.ExpectSays(message, "ErrImagePull: ");
   AwaitEvent(t, pod, "Failed", image);
 }
 
@@ -114,6 +114,21 @@ BEHAVIOUR("pods/image/a-new-one-restarts-its-container") {
   }
 }
 
+BEHAVIOUR("pods/image/a-new-one-leaves-the-pod-ready") {
+  t.KeepContainersAlive();
+  t.Once([&] {
+    t.MustCreate(kPods, Pod("p"));
+    const auto watch = t.Watch(kPods, {.resource_version = VersionOf(AwaitReadyPod(t, "p"))});
+    SetImage(t, "p", "containers", "c");
+    t.Eventually("the watch shows the new container", [&] {
+      return !watch->events().empty() && RestartsOf(watch->events().back().object, "c") == 1 &&
+             IsReady(watch->events().back().object);
+    });
+    for (const WatchRecord& event : watch->events())
+      t.Expect(IsReady(event.object), "the pod is ready in version " + VersionOf(event.object));
+  });
+}
+
 BEHAVIOUR("pods/image/a-new-one-restarts-sidecars-and-no-init-containers") {
   t.KeepContainersAlive();
   const Value init = Arr({Container("first", {"exit", "0"}), Container("side").With("restartPolicy", "Always")});
@@ -132,7 +147,7 @@ BEHAVIOUR("pods/image/a-new-one-ends-the-back-off") {
     t.MustCreate(kPods, Pod("p", Value(), {"exit", "1"}));
     const Value waiting = t.EventuallyObject(
         kPods, "p", "it waits for more than a minute",
-        [](const Value& p) { return WaitingOf(p)["message"].AsString().starts_with("back-off 2m40s"); }, 600s);
+        [&](const Value& p) { return t.Says(WaitingOf(p)["message"].AsString(), "back-off 2m40s"); }, 600s);
     SetImage(t, "p", "containers", "c");
     t.EventuallyObject(kPods, "p", "it starts again",
                        [&](const Value& p) { return RestartsOf(p, "c") > RestartsOf(waiting, "c"); });

@@ -45,14 +45,27 @@ BEHAVIOUR("pods/logs/are-what-a-container-wrote") {
            "a line begins with its time where that is asked for: " + dated);
 }
 
+BEHAVIOUR("pods/logs/add-no-line-end") {
+  t.KeepContainersAlive();
+  const Value container = Container("c", {"sh", "-c", "echo one; echo -n two; exit 1"});
+  t.MustCreate(kPods,
+               WithPolicy(PodOf("p", {container.With("terminationMessagePolicy", "FallbackToLogsOnError")}), "Never"));
+  const Value ended = AwaitPhase(t, "p", "Failed");
+  const std::string log = LogOf(t, "container=c");
+  if (log.find("-n two") != std::string::npos)
+    t.NotApplicable("the test image is of an earlier kubeproof, without echo -n");
+  t.ExpectEq(log, "one\ntwo", "the log");
+  t.ExpectEq(StatusOf(ended, "c")["state"]["terminated"]["message"], "one\ntwo", "the termination message");
+}
+
 BEHAVIOUR("pods/logs/of-the-run-before") {
   t.KeepContainersAlive();
   t.MustCreate(kPods, PodOf("p", {Container("c", {"sh", "-c", "echo one; sleep 4; exit 1"})}));
   t.MustCreate(kPods, Pod("first"));
   AwaitReadyPod(t, "first");
-  const std::string none = ReadOwnLog(t, "first", "previous=true").text;
-  t.Expect(none.find("previous terminated container") != std::string::npos,
-           "the first run has none before it: " + none);
+  const Exchange none = ReadOwnLog(t, "first", "previous=true");
+  t.ExpectEq(none.status, 400, "the response for the run before the first");
+  t.ExpectSays(none.text, "previous terminated container");
   t.Eventually("after a restart there are two logs, the first one older", [&] {
     if (RestartsOf(t.MustGet(kPods, "p"), "c") == 0) return false;
     const std::string before = LogOf(t, "previous=true&timestamps=true");
@@ -75,7 +88,7 @@ BEHAVIOUR("pods/logs/are-of-one-container") {
   const Exchange any = ReadLog(t, "p");
   const std::string message = any.body["message"].str();
   t.ExpectEq(any.status, 400, "the answer to a request that names no container");
-  t.Expect(message.starts_with("a container name must be specified for pod p"), "the message: " + message);
+  t.ExpectSays(message, "a container name must be specified for pod p");
 }
 
 BEHAVIOUR("pods/logs/need-a-container-that-has-started") {
@@ -89,8 +102,7 @@ BEHAVIOUR("pods/logs/need-a-container-that-has-started") {
   const Exchange none = ReadOwnLog(t, "p");
   const std::string message = none.body["message"].str();
   t.ExpectEq(none.status, 400, "the answer to a request for its log");
-  t.Expect(message.starts_with("container \"c\" in pod \"p\" is waiting to start: "),
-           "the message has the reason: " + message);
+  t.ExpectSays(message, "container \"c\" in pod \"p\" is waiting to start: ");
 }
 
 BEHAVIOUR("pods/logs/options-have-bounds") {

@@ -28,9 +28,13 @@ Value Resizable(std::string_view name, std::string_view cpu) {
   return PodOf(name, {Container("c", {"sleep"}).With("resources", Requests(cpu, "16Mi"))});
 }
 
-Value Resize(Context& t, const std::string& name, const Value& resources) {
+Context::ApiResult TryResize(Context& t, const std::string& name, const Value& resources) {
   const Value change = Obj({{"spec", Obj({{"containers", Arr({Obj({{"name", "c"}, {"resources", resources}})})}})}});
-  return t.Must(t.Patch(kPods, name, PatchType::kStrategic, change, "resize"), "resize");
+  return t.Patch(kPods, name, PatchType::kStrategic, change, "resize");
+}
+
+Value Resize(Context& t, const std::string& name, const Value& resources) {
+  return t.Must(TryResize(t, name, resources), "resize");
 }
 
 bool Has(const Value& pod, const Value& resources) {
@@ -77,7 +81,12 @@ BEHAVIOUR("pods/resize/too-much-for-the-node-is-infeasible") {
   t.KeepContainersAlive();
   t.MustCreate(kPods, Resizable("p", "10m"));
   AwaitReadyPod(t, "p");
-  Resize(t, "p", Requests("100000", "16Mi"));
+  // The admission plugin PodResizeValidator refuses it, where a cluster has that plugin.
+  if (const Context::ApiResult resized = TryResize(t, "p", Requests("100000", "16Mi")); !resized.ok()) {
+    t.ExpectError(resized, 403, "Forbidden", "node didn't have enough allocatable resources: cpu");
+    AwaitResources(t, "p", Requests("10m", "16Mi"));
+    return;
+  }
   const Value pod = t.EventuallyObject(kPods, "p", "a condition says that it cannot be done", [](const Value& now) {
     return ConditionOf(now, kPending)["reason"].AsString() == "Infeasible";
   });

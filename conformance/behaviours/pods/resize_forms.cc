@@ -80,8 +80,8 @@ BEHAVIOUR("pods/resize/replaces-the-resources-alone") {
     return t.Must(t.Get(kPods, "p", "resize"), "read it") == pod;
   });
   t.Step("a change that would make another class of service of it");
-  t.ExpectError(ResizeOf(t, "c", R"({"limits": {"cpu": "30m", "memory": "30Mi"}})"), 422, "Invalid",
-                "Pod QOS Class may not change");
+  t.ExpectInvalid(ResizeOf(t, "c", R"({"limits": {"cpu": "30m", "memory": "30Mi"}})"), "spec",
+                  "Pod QOS Class may not change");
 }
 
 BEHAVIOUR("pods/resize/is-refused-for-windows") {
@@ -93,14 +93,14 @@ BEHAVIOUR("pods/resize/is-refused-for-windows") {
 BEHAVIOUR("pods/resize/is-refused-with-pod-level-resources") {
   const Value pod = IdlePod("p").With({"spec", "containers"}, Arr({Sized("c", R"({"requests": {"cpu": "20m"}})")}));
   t.MustCreate(kPods, pod.With({"spec", "resources", "requests", "cpu"}, "100m"));
-  t.ExpectError(ResizeOf(t, "c", R"({"requests": {"cpu": "30m"}})"), 422, "Invalid", "pods with pod-level resources");
+  t.ExpectInvalid(ResizeOf(t, "c", R"({"requests": {"cpu": "30m"}})"), "spec", "pods with pod-level resources");
 }
 
 BEHAVIOUR("pods/resize/cannot-change-the-resize-policy") {
   t.MustCreate(kPods, IdlePod("p").With({"spec", "containers"}, Arr({Sized("c", R"({"requests": {"cpu": "20m"}})")})));
   const Value patch = Json(R"({"spec": {"containers": [
       {"name": "c", "resizePolicy": [{"resourceName": "cpu", "restartPolicy": "RestartContainer"}]}]}})");
-  t.ExpectError(t.Patch(kPods, "p", PatchType::kStrategic, patch, "resize"), 422, "Invalid", "only cpu and memory");
+  t.ExpectInvalid(t.Patch(kPods, "p", PatchType::kStrategic, patch, "resize"), "spec", "only cpu and memory");
 }
 
 }  // namespace kp::conformance

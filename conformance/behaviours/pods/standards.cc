@@ -60,9 +60,7 @@ std::string WarningsOf(Context& t, const std::string& method, const std::string&
       {.content_type = patches ? "application/merge-patch+json" : "application/json", .body = api::ToJson(body)}));
 }
 
-void ExpectWarning(Context& t, const std::string& warnings, std::string_view words) {
-  t.Expect(warnings.find(words) != std::string::npos, "a warning has: " + std::string(words) + "; got: " + warnings);
-}
+void ExpectWarning(Context& t, const std::string& warnings, std::string_view words) { t.ExpectSays(warnings, words); }
 
 // --pod-patch or admission can give the test's pods a RuntimeClass, and Pod Security skips those of an exempt class.
 void NeedCheckedRuntimeClass(Context& t, const Value& pod) {
@@ -82,7 +80,7 @@ BEHAVIOUR("pods/standards/refuse-what-their-level-forbids") {
   t.Must(LabelNamespace(t, WithLatestVersion(t, "enforce", "baseline")), "label the namespace");
   t.Eventually("a privileged pod is refused at the level baseline", [&] {
     const auto made = t.Create(kPods, Privileged("p"), kDry);
-    return !made.ok() && made.error().message().find("\"baseline:") != std::string::npos;
+    return !made.ok() && t.Says(made.error().message(), "\"baseline:");
   });
   t.ExpectError(t.Create(kPods, Privileged("p"), kDry), 403, "Forbidden",
                 "violates PodSecurity \"baseline:latest\": privileged (container \"c\" must not set "
@@ -132,7 +130,7 @@ BEHAVIOUR("pods/standards/warn-of-templates") {
       t.NotApplicable("the PodSecurityConfiguration exempts the user of the ReplicaSet controller");
     }
     const Value& failure = ConditionOf(now, "ReplicaFailure");
-    return failure["message"].AsString().find("violates PodSecurity") != std::string_view::npos;
+    return t.Says(failure["message"].AsString(), "violates PodSecurity");
   });
 }
 
@@ -143,7 +141,7 @@ BEHAVIOUR("pods/standards/can-warn-only") {
   std::string warnings;
   t.Eventually("the pod is accepted with a warning", [&] {
     warnings = WarningsOf(t, "POST", PathTo(t, kPods) + "?dryRun=All", Privileged("p"));
-    return warnings.find("baseline:latest") != std::string::npos;
+    return t.Says(warnings, "baseline:latest");
   });
   ExpectWarning(t, warnings, R"(would violate PodSecurity \"baseline:latest\": privileged (container \"c\")");
 }
@@ -170,7 +168,7 @@ BEHAVIOUR("pods/standards/warn-of-existing-pods") {
   try {
     t.Eventually("the API server knows of the pods", [&] {
       warnings = WarningsOf(t, "PATCH", path + "?dryRun=All", Obj({{"metadata", Obj({{"labels", labels}})}}));
-      return warnings.find("other pod") != std::string::npos;
+      return t.Says(warnings, "other pod");
     });
   } catch (const TestEnd& end) {
     if (end.kind == TestEnd::Kind::kFailed && IsRemote(t)) NeedCheckedRuntimeClass(t, t.MustGet(kPods, "a"));

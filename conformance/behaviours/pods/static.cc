@@ -46,7 +46,7 @@ bool Complains(Context& t, const std::string& file, std::string_view words) {
   if (!events.ok()) return false;
   for (const Value& event : (*events)["items"].items()) {
     const std::string message = event["message"].str();
-    if (message.find(file) != std::string::npos && message.find(words) != std::string::npos) return true;
+    if (message.find(file) != std::string::npos && t.Says(message, words)) return true;
   }
   return false;
 }

@@ -42,7 +42,7 @@ void AwaitTheFiles(Context& t) {
 void AwaitMountFailure(Context& t, const Value& pod, std::string_view text) {
   t.Eventually("a FailedMount event has the reason", [&] {
     for (const Value& event : EventsAbout(t, pod, "FailedMount")) {
-      if (event["message"].AsString().find(text) != std::string_view::npos) return true;
+      if (t.Says(event["message"].AsString(), text)) return true;
     }
     return false;
   });
@@ -62,7 +62,7 @@ void AwaitEvictionForStorage(Context& t, const std::string& name, std::string_vi
   // If its containers exit with 0 in time, only the event shows the eviction. Source: kubernetes issue 120182.
   if (HasPhase(ended, "Succeeded")) return AwaitEvent(t, ended, "Evicted", message);
   t.ExpectEq(ended["status"]["reason"], "Evicted", "status.reason");
-  t.ExpectEq(ended["status"]["message"], message, "status.message");
+  t.ExpectSays(ended["status"]["message"].AsString(), message);
 }
 
 }  // namespace

@@ -108,9 +108,9 @@ BEHAVIOUR("scheduling/devices/are-for-one-claim-at-a-time") {
   t.MustCreate(kPods, Claiming("first", "resourceClaimName", "a"));
   AwaitNode(t, "first");
   t.MustCreate(kPods, Claiming("second", "resourceClaimName", "b"));
-  t.EventuallyObject(kPods, "second", "no node has a device for it", [](const Value& pod) {
+  t.EventuallyObject(kPods, "second", "no node has a device for it", [&](const Value& pod) {
     const Value& condition = ConditionOf(pod, "PodScheduled");
-    return condition["message"].AsString().find("cannot allocate all claims") != std::string_view::npos;
+    return t.Says(condition["message"].AsString(), "cannot allocate all claims");
   });
   t.Step("the first pod goes");
   t.MustDelete(kPods, "first", {.grace_period_seconds = 0});

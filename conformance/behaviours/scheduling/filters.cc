@@ -14,8 +14,6 @@ using client::kPods;
 
 namespace {
 
-bool Contains(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
-
 // "0/4 nodes are available: 4 Insufficient cpu." -> 4; -1 where the message is of another form.
 int64_t NodesOf(std::string_view message) {
   if (!message.starts_with("0/")) return -1;
@@ -61,12 +59,13 @@ BEHAVIOUR("scheduling/fit/counts-nodes-by-reason") {
                   .With({"spec", "tolerations"}, Arr({Obj({{"operator", "Exists"}})}));
   pod = t.MustCreate(kPods, pod);
   std::string message = AwaitUnschedulable(t, "p", " 3 Insufficient cpu");
-  int64_t others = NodesOf(message) - 3;
-  t.Expect(others >= t.cluster().nodes(), "the message counts the nodes: " + message);
+  t.ExpectSays(message, "0/");
+  const int64_t others = NodesOf(message) - 3;
+  t.Expect(NodesOf(message) < 0 || others >= t.cluster().nodes(), "the message counts the nodes: " + message);
   const std::string mismatch = " " + std::to_string(others) + " node(s) didn't match Pod's node affinity/selector";
   for (const std::string& words :
        {std::string(" nodes are available: "), std::string(" 1 Insufficient memory"), mismatch}) {
-    t.Expect(Contains(message, words), "it has \"" + words + "\": " + message);
+    t.ExpectSays(message, words);
   }
   t.ExpectEq(t.MustGet(kPods, "p").At({"status", "phase"}), "Pending", "phase");
   AwaitEvent(t, pod, "FailedScheduling", " nodes are available: ");

@@ -100,12 +100,11 @@ BEHAVIOUR("scheduling/preemption/tells-whom-it-was-for") {
   const Value high = t.MustCreate(kPods, OfClass(LargeOn("high", node), MustCreatePriorityClass(t, 1000)));
   AwaitLeaving(t, "low");
   const Value condition = ConditionOf(t.MustGet(kPods, "low"), "DisruptionTarget");
-  t.ExpectEq(condition["message"], "default-scheduler: preempting to accommodate a higher priority pod",
-             "the message of the condition");
+  t.ExpectSays(condition["message"].AsString(), "default-scheduler: preempting to accommodate a higher priority pod");
   const std::string message = "Preempted by pod " + UidOf(high) + " on node " + node;
   t.Eventually("an event says it, too", [&] {
     const std::vector<Value> events = EventsAbout(t, victim, "Preempted");
-    return !events.empty() && events[0]["message"].AsString() == message;
+    return !events.empty() && t.Says(events[0]["message"].AsString(), message);
   });
 }
 

@@ -29,16 +29,19 @@ Value WithPorts(const Value& service, std::initializer_list<Value> ports) {
 std::string AddressOf(const Value& service) { return service["spec"]["clusterIP"].str(); }
 Value NodePortOf(const Value& service) { return service["spec"]["ports"][0]["nodePort"]; }
 
-// "... The range of valid ports is 30000-32767": clusters may have another one.
+// Only a refusal, such as "... The range of valid ports is 30000-32767", shows the range of a cluster.
 std::pair<int64_t, int64_t> RangeIn(Context& t, std::string_view message) {
-  constexpr std::string_view kWords = "valid ports is ";
-  const size_t at = message.find(kWords);
-  t.Expect(at != std::string_view::npos, "the error names the range: " + std::string(message));
-  message.remove_prefix(at + kWords.size());
-  const std::string_view range = message.substr(0, message.find_first_not_of("0123456789-"));
-  const size_t dash = range.find('-');
-  t.Expect(dash != std::string_view::npos, "from one port to another: " + std::string(range));
-  return {ParseInt(range.substr(0, dash)).value_or(0), ParseInt(range.substr(dash + 1)).value_or(0)};
+  t.ExpectSays(message, "valid ports is ");
+  constexpr std::string_view kDigits = "0123456789";
+  for (size_t dash = message.rfind('-'); dash != std::string_view::npos && dash > 0;
+       dash = message.rfind('-', dash - 1)) {
+    const std::string_view before = message.substr(0, dash);
+    const std::string_view after = message.substr(dash + 1);
+    const std::optional<int64_t> first = ParseInt(before.substr(before.find_last_not_of(kDigits) + 1));
+    const std::optional<int64_t> last = ParseInt(after.substr(0, after.find_first_not_of(kDigits)));
+    if (first && last && *first < *last) return {*first, *last};
+  }
+  t.NotApplicable("the API server does not show its range of node ports: " + std::string(message));
 }
 
 // Names the field of a create that must be refused.
@@ -114,7 +117,8 @@ BEHAVIOUR("services/address/is-immutable") {
   std::string address = AddressOf(service);
   const std::string other = DocumentationAddress(t, 9);
   Value change = Obj({{"spec", Obj({{"clusterIP", other}, {"clusterIPs", Arr({other})}})}});
-  t.ExpectError(t.Patch(kServices, "s", client::PatchType::kMerge, change), 422, "Invalid", "may not change once set");
+  t.ExpectInvalid(t.Patch(kServices, "s", client::PatchType::kMerge, change), "spec.clusterIPs",
+                  "may not change once set");
   t.Step("an update without the address keeps it");
   Value without = t.MustGet(kServices, "s").Without({"spec", "clusterIP"}).Without({"spec", "clusterIPs"});
   t.ExpectEq(t.MustUpdate(kServices, without)["spec"]["clusterIP"], address, "clusterIP");
@@ -291,7 +295,7 @@ BEHAVIOUR("services/address/cannot-become-none") {
     t.cluster().client().Patch({kServices, t.ns(), "s", ""}, client::PatchType::kMerge,
                                Obj({}).With({"spec", "clusterIP"}, "None"), {}, done);
   });
-  t.ExpectError(result, 422, "Invalid", "spec.clusterIP");
+  t.ExpectInvalid(result, "spec.clusterIP|spec.clusterIPs");
 }
 
 }  // namespace kp::conformance

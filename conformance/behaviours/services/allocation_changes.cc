@@ -14,8 +14,8 @@ Value ServiceFrom(std::string_view spec) { return Named("s").With("spec", Parsed
 
 void ExpectAllocated(Context& t, const Value& node_port) {
   const Value ports = Arr({Obj({{"port", 80}, {"nodePort", node_port}})});
-  t.ExpectError(t.Create(kServices, Named("rival").With("spec", Obj({{"type", "NodePort"}, {"ports", ports}}))), 422,
-                "Invalid", "already allocated");
+  t.ExpectInvalid(t.Create(kServices, Named("rival").With("spec", Obj({{"type", "NodePort"}, {"ports", ports}}))),
+                  "spec.ports", "already allocated");
 }
 
 }  // namespace
@@ -75,10 +75,10 @@ BEHAVIOUR("services/load-balancer/updates-keep-or-drop-its-fields") {
   };
   t.ExpectEq(t.Must(t.Update(kServices, manifest), "replace it")["spec"], spec, "the spec after the same manifest");
   ExpectAllocated(t, spec["healthCheckNodePort"]);
-  t.ExpectError(update("{loadBalancerClass: kubeproof.test/other}"), 422, "Invalid", "loadBalancerClass");
-  t.ExpectError(update("{healthCheckNodePort: 1}"), 422, "Invalid", "healthCheckNodePort");
-  t.ExpectError(update("{type: ClusterIP, allocateLoadBalancerNodePorts: true}"), 422, "Invalid",
-                "allocateLoadBalancerNodePorts");
+  t.ExpectInvalid(update("{loadBalancerClass: kubeproof.test/other}"), "spec.loadBalancerClass");
+  t.ExpectInvalid(update("{healthCheckNodePort: 1}"), "spec.healthCheckNodePort");
+  t.ExpectInvalid(update("{type: ClusterIP, allocateLoadBalancerNodePorts: true}"),
+                  "spec.allocateLoadBalancerNodePorts");
   for (const auto& [change, expected] : {
            std::pair("{externalTrafficPolicy: Cluster}", "[clusterIP, externalTrafficPolicy, loadBalancerClass]"),
            {"{allocateLoadBalancerNodePorts: true}",

@@ -452,9 +452,8 @@ BEHAVIOUR("services/headless/is-marked-in-its-slices") {
 BEHAVIOUR("services/endpoints/are-deprecated") {
   for (const std::string& path : {PathTo(t, kEndpoints), PathTo(t, kEndpoints) + "?watch=true&timeoutSeconds=1"}) {
     const Exchange answer = MustSend(t, "GET", path, 200);
-    t.ExpectEq(answer.headers.Get("warning"),
-               R"(299 - "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice")",
-               "the warning of " + path);
+    t.ExpectSays(answer.headers.Get("warning"),
+                 R"(299 - "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice")");
   }
   t.Expect(!MustSend(t, "GET", PathTo(t, kEndpointSlices), 200).headers.Has("warning"), "slices are not");
 }

@@ -458,12 +458,11 @@ BEHAVIOUR("services/ingress/gets-the-newest-default-class") {
 BEHAVIOUR("services/ingress/class-annotation-must-agree-with-the-field") {
   const Value annotated = WithClassAnnotation(IngressTo("web"), "a");
   t.ExpectEq(ClassGivenTo(t, annotated.With({"spec", "ingressClassName"}, "a")), "a", "the class where both agree");
-  t.ExpectError(t.Create(kIngresses, annotated.With({"spec", "ingressClassName"}, "b"), {.dry_run = true}), 422,
-                "Invalid", "kubernetes.io/ingress.class");
+  t.ExpectInvalid(t.Create(kIngresses, annotated.With({"spec", "ingressClassName"}, "b"), {.dry_run = true}),
+                  "annotations.kubernetes.io/ingress.class");
   const Exchange alone = MustSend(t, "POST", PathTo(t, kIngresses) + "?dryRun=All", 201,
                                   {.content_type = "application/json", .body = api::ToJson(annotated)});
-  t.Expect(alone.headers.Get("warning").find("is deprecated") != std::string_view::npos,
-           "the annotation alone gets a warning");
+  t.ExpectSays(alone.headers.Get("warning"), "is deprecated");
 }
 
 }  // namespace kp::conformance

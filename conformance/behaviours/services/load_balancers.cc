@@ -284,8 +284,9 @@ BEHAVIOUR("services/balancing/an-algorithm-changes-the-mode-of-the-address") {
 BEHAVIOUR("services/balancing/an-unknown-algorithm-is-reported") {
   t.MustCreate(client::kServices, BalancedService("fastest"));
   t.Eventually("an event names the mistake", [&] {
-    return std::ranges::any_of(t.MustList(client::kEvents), [](const Value& event) {
-      return event["reason"].str() == "SyncLoadBalancerFailed" && event["message"].str().ends_with("got \"fastest\"");
+    return std::ranges::any_of(t.MustList(client::kEvents), [&](const Value& event) {
+      return event["reason"].str() == "SyncLoadBalancerFailed" &&
+             t.Says(event["message"].AsString(), "got \"fastest\"");
     });
   });
   t.ExpectEq(IngressOf(t.MustGet(client::kServices, kBalanced)), Value(), "the address");

@@ -136,8 +136,8 @@ BEHAVIOUR("storage/attachment/is-for-one-node-at-a-time") {
   const Value waiting = t.MustCreate(kPods, PodWithVolume("p2", second));
   t.Eventually("the second pod is told who has the volume", [&] {
     const auto events = EventsAbout(t, waiting, "FailedAttachVolume");
-    return std::any_of(events.begin(), events.end(), [](const Value& event) {
-      return event["message"].AsString().find("Volume is already used by pod(s) p1") != std::string_view::npos;
+    return std::any_of(events.begin(), events.end(), [&](const Value& event) {
+      return t.Says(event["message"].AsString(), "Volume is already used by pod(s) p1");
     });
   });
   t.Expect(AttachmentOf(t, volume, second).is_null(), "the volume is attached to one node only");

@@ -65,7 +65,7 @@ BEHAVIOUR("storage/claim/of-another-is-no-ephemeral-volume") {
     return pod["status"]["conditions"][0]["reason"].AsString() == "Unschedulable";
   });
   const std::string message = waiting["status"]["conditions"][0]["message"].str();
-  t.Expect(message.find("pod is not owner") != std::string::npos, "the condition has the reason: " + message);
+  t.ExpectSays(message, "pod is not owner");
 }
 
 BEHAVIOUR("storage/claim/gets-the-smallest-volume-that-fits") {
@@ -225,9 +225,9 @@ BEHAVIOUR("storage/claim/holds-its-pod-back-until-it-is-bound") {
   t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi"));
   t.MustCreate(kPods, PodWithClaim("p", "a", {"true"}));
   // A scheduler that has not heard of the claim yet says that first.
-  t.EventuallyObject(kPods, "p", "it is unschedulable for its claim", [](const Value& p) {
+  t.EventuallyObject(kPods, "p", "it is unschedulable for its claim", [&](const Value& p) {
     const std::string_view message = ConditionOf(p, "PodScheduled")["message"].AsString();
-    return message.find("pod has unbound immediate PersistentVolumeClaims") != std::string_view::npos;
+    return t.Says(message, "pod has unbound immediate PersistentVolumeClaims");
   });
   t.Step("a volume comes");
   t.MustCreate(kPersistentVolumes,
@@ -245,6 +245,21 @@ BEHAVIOUR("storage/claim/of-one-pod-is-not-shared") {
                      [](const Value& p) { return HasCondition(p, "PodScheduled", "False"); });
   t.MustDelete(kPods, "first", {.grace_period_seconds = 1});
   AwaitPhase(t, "second", "Succeeded");
+}
+
+BEHAVIOUR("storage/claim/says-whether-it-is-unused") {
+  const auto await_unused = [&](const char* status, const char* reason) {
+    t.EventuallyObject(kPersistentVolumeClaims, "a", std::string("Unused is ") + status, [&](const Value& claim) {
+      return HasCondition(claim, "Unused", status) && ConditionOf(claim, "Unused")["reason"] == Value(reason);
+    });
+  };
+  t.MustCreate(kPersistentVolumeClaims, Claim("a", t.UniqueName("none"), "1Gi"));
+  await_unused("True", "NoPodsUsingPVC");
+  t.MustCreate(client::kPods, PodWithClaim("p", "a", {"sleep"}).With({"spec", "schedulerName"}, "nobody"));
+  await_unused("False", "PodUsingPVC");
+  t.Must(t.Patch(client::kPods, "p", PatchType::kMerge, Obj({{"status", Obj({{"phase", "Failed"}})}}), "status"),
+         "end the pod");
+  await_unused("True", "NoPodsUsingPVC");
 }
 
 }  // namespace kp::conformance

@@ -43,7 +43,8 @@ BEHAVIOUR("storage/claim/grows-with-its-volume") {
     if (!has_grown(claim)) t.MustCreate(client::kPods, PodWithClaim("p", "a", {"sleep"}));
   }
   const Value grown = t.EventuallyObject(kPersistentVolumeClaims, "a", "it has grown", has_grown, StorageTime(t));
-  t.Expect(grown["status"]["conditions"].empty(), "no condition says that it is still growing");
+  for (const char* type : {"Resizing", "FileSystemResizePending", "ControllerResizeError", "NodeResizeError"})
+    t.Expect(ConditionOf(grown, type).is_null(), std::string("the grown claim has no condition ") + type);
   if (IsSince(t, 32) && !IsRemote(t)) {  // it depends on the release of the driver's resizer
     t.ExpectEq(grown["status"]["allocatedResources"]["storage"], "3Gi", "what the storage was asked for");
   }

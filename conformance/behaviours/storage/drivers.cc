@@ -69,7 +69,9 @@ BEHAVIOUR("storage/driver/file-system-grows-while-a-pod-uses-it") {
   t.MustPatch(kPersistentVolumeClaims, "a", PatchType::kMerge,
               Obj({{"spec", Obj({{"resources", Obj({{"requests", Obj({{"storage", "2Gi"}})}})}})}}));
   t.EventuallyObject(kPersistentVolumeClaims, "a", "it has grown", [](const Value& claim) {
-    return claim["status"]["capacity"]["storage"].AsString() == "2Gi" && claim["status"]["conditions"].empty();
+    const auto is_about_size = [](const Value& condition) { return condition["type"].AsString() != "Unused"; };
+    return claim["status"]["capacity"]["storage"].AsString() == "2Gi" &&
+           std::ranges::none_of(claim["status"]["conditions"].items(), is_about_size);
   });
 }
 

@@ -85,12 +85,12 @@ BEHAVIOUR("validation/jobs/changes") {
       t, job,
       {{"more at a time", with(R"("parallelism": 3)")},
        {"other nodes, before it has started", with(R"("template": {"spec": {"nodeSelector": {"a": "b"}}})")}});
-  ExpectRefused(
-      t, job,
-      {{"more completions", with(R"("completions": 3)"), "spec.completions"},
-       {"another mode", with(R"("completionMode": "Indexed")"), "spec.completionMode"},
-       {"another program", with(R"("template": {"spec": {"terminationGracePeriodSeconds": 7}})"), "spec.template"},
-       {"another selector", with(R"("selector": {"matchLabels": {"a": "b"}})"), "spec.selector"}});
+  ExpectRefused(t, job,
+                {{"more completions", with(R"("completions": 3)"), "spec.completions"},
+                 {"another mode", with(R"("completionMode": "Indexed")"), "spec.completionMode"},
+                 {"another program", with(R"("template": {"spec": {"terminationGracePeriodSeconds": 7}})"),
+                  "spec.template|spec.template.spec"},
+                 {"another selector", with(R"("selector": {"matchLabels": {"a": "b"}})"), "spec.selector"}});
 }
 
 BEHAVIOUR("validation/jobs/status") {

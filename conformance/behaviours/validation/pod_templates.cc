@@ -72,7 +72,7 @@ BEHAVIOUR("validation/pods/warnings") {
   for (const auto& [fields, warning] : odd) {
     const Value pod = ContainerWith(fields);
     for (const std::string& said : {WarningsOf(t, kPods, pod), WarningsOf(t, kDeployments, OfPods(pod))}) {
-      t.Expect(said.find(warning) != std::string::npos, std::string(warning) + " in: " + said);
+      t.ExpectSays(said, warning);
     }
   }
   const std::string extended = R"({"env": [{"name": "A", "value": "b"}, {"name": "A", "value": "$(A)c"}]})";

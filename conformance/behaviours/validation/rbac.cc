@@ -65,8 +65,8 @@ BEHAVIOUR("validation/rbac/bindings") {
   // The escalation check comes before validation, and fails with 500 unless the user is in system:masters.
   const Context::ApiResult unknown =
       t.Create(kRoleBindings, Binding(R"("kind": "Job", "name": "a")", account), {.dry_run = true});
-  t.Expect(!unknown.ok() && (unknown.error().code() == 422 ||
-                             unknown.error().message().find("unsupported role reference kind") != std::string::npos),
+  t.Expect(!unknown.ok() &&
+               (unknown.error().code() == 422 || t.Says(unknown.error().message(), "unsupported role reference kind")),
            "a binding of an unknown kind of role is refused");
   ExpectRefused(t, kClusterRoleBindings,
                 {{"an account of no namespace", to(account), subject + ".namespace", kRequired},

@@ -159,7 +159,8 @@ void ExpectWarnings(Context& t, const client::Resource& resource, const std::vec
   for (const OddObject& odd : objects) {
     if (!IsSince(t, odd.since)) continue;
     const std::string said = WarningsOf(t, resource, odd.object);
-    if (said.find(odd.warning) == std::string::npos) missing += "\n  " + std::string(odd.warning) + ", only: " + said;
+    if (t.Says(said, odd.warning)) continue;
+    missing += "\n  " + std::string(odd.warning) + ", only: " + said;
   }
   FailWith(t, missing.empty() ? "" : "must be warned of:" + missing);
 }

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 
+#include "reference/api/codecs/api_time.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/utf8.h"
 #include "reference/api/schema_keywords.h"
@@ -16,8 +17,6 @@ namespace kp::api {
 namespace {
 
 constexpr int kMaxDepth = 64;
-// Beyond this a time does not fit into nanoseconds.
-constexpr int64_t kMaxSeconds = 9'000'000'000;
 
 enum WireType { kVarint = 0, kFixed64 = 1, kBytes = 2, kFixed32 = 5 };
 
@@ -251,10 +250,10 @@ class Decoder {
   }
 
   static std::optional<Value> Instant(FieldType type, bool unset, int64_t seconds, int64_t nanos) {
-    if (unset) return Value();
-    if (seconds > kMaxSeconds || seconds < -kMaxSeconds || nanos < 0 || nanos >= 1'000'000'000) return std::nullopt;
-    WallTime time{std::chrono::seconds(seconds) + std::chrono::nanoseconds(nanos)};
-    return Value(type == FieldType::kTime ? FormatRfc3339(time) : FormatRfc3339Micro(time));
+    const ApiTime time{seconds, nanos};
+    if (unset || time.IsZero()) return Value();
+    if (!time.HasText()) return std::nullopt;
+    return Value(type == FieldType::kTime ? time.Text() : time.MicroText());
   }
 
   std::string error_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "reference/api/codecs/api_time.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/protobuf_codec.h"
 #include "reference/base/strings.h"
@@ -77,12 +78,10 @@ void WriteFields(Writer& writer, const Message& message, const Value& value);
 
 // Go's zero time, which JSON writes as null, is an empty message.
 void WriteTime(Writer& writer, std::string_view text) {
-  Result<WallTime> time = ParseRfc3339(text);
-  if (!time.ok()) return;
-  const int64_t nanos = time->time_since_epoch().count();
-  const int64_t seconds = nanos / 1'000'000'000 - (nanos % 1'000'000'000 < 0 ? 1 : 0);
-  writer.Number(2, nanos - seconds * 1'000'000'000);
-  writer.Number(1, seconds);
+  const std::optional<ApiTime> time = ApiTime::Parse(text);
+  if (!time) return;
+  writer.Number(2, time->nanos);
+  writer.Number(1, time->seconds);
 }
 
 // The types that are messages in protobuf and something else in JSON.

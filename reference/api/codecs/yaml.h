@@ -12,10 +12,16 @@
 
 namespace kp::api {
 
+struct YamlKey {
+  std::string name;
+  int line = 0;  // from 1
+};
+
 struct YamlOptions {
   // As JsonOptions: the paths of keys that stand twice in one mapping; the last one wins.
   std::vector<std::string>* duplicate_keys = nullptr;
   size_t max_depth = 256;
+  std::vector<YamlKey>* repeated_keys = nullptr;  // the same keys, with their places
 };
 
 // The first document; null when there is none. kInvalidArgument: "line 3, column 5: what".

@@ -162,9 +162,9 @@ class Builder : public YAML::EventHandler {
     frame.key_is_merge = tag == "?" && text == "<<";
     // JSON has string keys only: `on: 1` is "true", 0x10 is "16".
     frame.key = key.is_string() ? key.str() : ToJson(key);
-    if (!frame.key_is_merge && !frame.keys.insert(*frame.key).second && options_.duplicate_keys != nullptr) {
-      options_.duplicate_keys->push_back(Path());
-    }
+    if (frame.key_is_merge || frame.keys.insert(*frame.key).second) return;
+    if (options_.duplicate_keys != nullptr) options_.duplicate_keys->push_back(Path());
+    if (options_.repeated_keys != nullptr) options_.repeated_keys->push_back({*frame.key, mark.line + 1});
   }
 
   std::string Path() const {
@@ -337,11 +337,13 @@ Result<std::vector<Value>> ParseDocuments(std::string_view text, const YamlOptio
 std::optional<Value> ParseAsJson(std::string_view text, const YamlOptions& options) {
   if (!Trim(text).starts_with('{')) return std::nullopt;
   std::vector<std::string> duplicates;
-  bool list = options.duplicate_keys != nullptr;
+  bool list = options.duplicate_keys != nullptr || options.repeated_keys != nullptr;
   Result<Value> value =
       ParseJson(text, {.duplicate_keys = list ? &duplicates : nullptr, .max_depth = options.max_depth});
   if (!value.ok()) return std::nullopt;
-  if (list) options.duplicate_keys->insert(options.duplicate_keys->end(), duplicates.begin(), duplicates.end());
+  if (options.repeated_keys != nullptr && !duplicates.empty()) return std::nullopt;  // only YAML's parser counts lines
+  if (options.duplicate_keys != nullptr)
+    options.duplicate_keys->insert(options.duplicate_keys->end(), duplicates.begin(), duplicates.end());
   return *value;
 }
 

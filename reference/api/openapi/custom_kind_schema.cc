@@ -33,7 +33,7 @@ Value WithTypeAndMetadata(const Value& schema, const Value& metadata) {
   const Value type = TypeProperties();
   return schema.With({"properties", "apiVersion"}, type["apiVersion"])
       .With({"properties", "kind"}, type["kind"])
-      .With({"properties", "metadata"}, metadata.With("description", "Standard metadata."));
+      .With({"properties", "metadata"}, metadata.With("description", "Standard object's metadata."));
 }
 
 Value WithEmbedded(const Value& schema, const Value& metadata) {

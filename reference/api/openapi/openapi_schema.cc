@@ -154,8 +154,9 @@ Value GvkList(const GroupVersionKind& gvk, std::string_view kind) {
 }  // namespace
 
 Value TypeProperties() {
-  return Obj({{"apiVersion", Obj({{"type", "string"}, {"description", "Version of the form that the object has."}})},
-              {"kind", Obj({{"type", "string"}, {"description", "Kind of the object."}})}});
+  return Obj({{"apiVersion",
+               Obj({{"type", "string"}, {"description", "APIVersion defines the version of the object's schema."}})},
+              {"kind", Obj({{"type", "string"}, {"description", "Kind is the type of the object, in CamelCase."}})}});
 }
 
 Value OpenApiRef(std::string_view openapi_name) {

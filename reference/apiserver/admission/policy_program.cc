@@ -98,10 +98,8 @@ class Compiler {
       return std::nullopt;
     }
     const Type& type = program->type();
-    // An empty list has no type of its own.
-    const bool is_open = type.Is(TypeKind::kDyn) || (type.Is(TypeKind::kList) && !type.parts[0].Is(TypeKind::kNamed));
-    if (is_open || type.ToString() == wanted) return std::move(*program);
-    complain_(path, "must evaluate to " + wanted);
+    if (type.ToString() == wanted) return std::move(*program);
+    complain_(path, "must evaluate to " + wanted + " but got " + type.ToString());
     return std::nullopt;
   }
 

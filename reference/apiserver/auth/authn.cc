@@ -296,6 +296,8 @@ void Authenticator::CheckServiceAccount(const Value& claims, TokenVerdict verdic
     const Value& text = part["node"][field];
     if (!text.empty()) verdict.user.extra[std::string("authentication.kubernetes.io/node-") + field] = {text.str()};
   }
+  // The node of a pod is only information.
+  if (part["node"].is_object() && !part["pod"].is_object()) need("Node", "", part["node"]);
   if (part["secret"].is_object()) need("Secret", ns, part["secret"]);
   auto left = std::make_shared<size_t>(needed.size());
   auto good = std::make_shared<bool>(true);

@@ -115,6 +115,7 @@ ApiResult<Rescale> RescaleOf(const SharedCall& call, const api::Registry& regist
   }
   const ApiResult<Value> configuration = ReadConfiguration(*call, ScaleKind());
   if (!configuration.ok()) return configuration.error();
+  if (ApiStatus keys = CheckConfigurationKeys(*call); !keys.ok()) return keys;
   return Rescale([call, now, configuration = *configuration](const Value& scale) {
     FieldWriter writer = WriterOf(*call, now);
     writer.kind = &ScaleKind();

@@ -24,6 +24,7 @@ namespace {
 
 constexpr int64_t kMinSeconds = 600;
 constexpr int64_t kMaxSeconds = int64_t{1} << 32;
+constexpr int kNodeBindingRelease = 31;
 
 const api::Kind& RequestKind() { return api::BuiltinKind("authentication.k8s.io", "v1", "TokenRequest"); }
 
@@ -83,15 +84,35 @@ class TokenRequest : public std::enable_shared_from_this<TokenRequest> {
     const Value& ref = request_["spec"]["boundObjectRef"];
     if (!ref.is_object()) return Sign();
     const std::string kind = ref["kind"].str();
-    if (kind != "Pod" && kind != "Secret") {
+    if (kind == "Node" && backend_.registry.release() < kNodeBindingRelease) {
+      return call_->Answer(ApiStatus::BadRequest(
+          "cannot bind token to a Node object as the \"ServiceAccountTokenNodeBinding\" feature-gate is disabled"));
+    }
+    if (kind != "Pod" && kind != "Secret" && kind != "Node") {
       return call_->Answer(ApiStatus::BadRequest("cannot bind token to object of type " + kind));
     }
-    const ObjectKey key{&api::BuiltinKind("", "v1", kind), call_->info.ns, ref["name"].str()};
+    const ObjectKey key{&api::BuiltinKind("", "v1", kind), kind == "Node" ? "" : call_->info.ns, ref["name"].str()};
     backend_.storage.Get(key, backend_.alive.Wrap([self = shared_from_this(), ref](const ApiResult<Value>& object) {
       if (!object.ok()) return self->call_->Answer(object.error());
       const ApiStatus status = CheckBound(self->account_, ref, *object);
       if (!status.ok()) return self->call_->Answer(status);
       self->bound_ = *object;
+      self->FindNodeOfPod();
+    }));
+  }
+
+  // A pod may name a node that does not exist. Its token then has only that name.
+  void FindNodeOfPod() {
+    const api::PodView pod(bound_);
+    if (pod.Kind() != "Pod" || pod.NodeName().empty()) return Sign();
+    const ObjectKey key{&api::BuiltinKind("", "v1", "Node"), "", std::string(pod.NodeName())};
+    if (const WatchCache::Entry* cached = backend_.storage.Cache(*key.kind).Find(key.CacheKey())) {
+      node_ = Named(cached->object);
+      return Sign();
+    }
+    backend_.storage.Get(key, backend_.alive.Wrap([self = shared_from_this(), key](const ApiResult<Value>& node) {
+      if (!node.ok() && !node.error().IsNotFound()) return self->call_->Answer(node.error());
+      self->node_ = node.ok() ? Named(*node) : api::Obj({{"name", key.name}});
       self->Sign();
     }));
   }
@@ -137,9 +158,9 @@ class TokenRequest : public std::enable_shared_from_this<TokenRequest> {
         api::Obj({{"namespace", MetadataView(account_).Namespace()}, {"serviceaccount", Named(account_)}});
     if (bound_.is_null()) return identity;
     const api::PodView pod(bound_);
-    if (pod.Kind() != "Pod") return identity.With("secret", Named(bound_));
+    if (pod.Kind() != "Pod") return identity.With(pod.Kind() == "Node" ? "node" : "secret", Named(bound_));
     const Value with_pod = identity.With("pod", Named(bound_));
-    return pod.NodeName().empty() ? with_pod : with_pod.With("node", api::Obj({{"name", pod.NodeName()}}));
+    return node_.is_null() ? with_pod : with_pod.With("node", node_);
   }
 
   Backend& backend_;
@@ -147,6 +168,7 @@ class TokenRequest : public std::enable_shared_from_this<TokenRequest> {
   const Value request_;
   Value account_;
   Value bound_;  // the object with which the token ends; null for none
+  Value node_;   // the claim about the node of a bound pod; null for none
 };
 
 }  // namespace

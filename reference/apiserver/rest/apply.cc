@@ -42,9 +42,11 @@ void ApplyResource(Backend& backend, const SharedCall& call) {
   if (!configuration.ok()) return call->Answer(configuration.error());
   const auto apply = [&backend, call, configuration = *configuration](const Value& current) {
     call->warnings.clear();
-    return ApplyConfiguration(WriterOf(*call, backend.env.Wall()), current, configuration,
-                              QueryFlag(call->request, "force"),
-                              [call](const Value& object) { return DecodeApplied(*call->kind, object); });
+    ApiResult<Applied> applied = ApplyConfiguration(
+        WriterOf(*call, backend.env.Wall()), current, configuration, QueryFlag(call->request, "force"),
+        [call](const Value& object) { return DecodeApplied(*call->kind, object); });
+    const ApiStatus keys = applied.ok() ? CheckConfigurationKeys(*call) : ApiStatus();
+    return keys.ok() ? applied : ApiResult<Applied>(keys);
   };
   const auto decide = [&backend, call, apply](const Value& current) -> ApiResult<Decision> {
     const api::Kind& kind = *call->kind;

@@ -5,6 +5,7 @@
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/custom_schema.h"
 #include "reference/apiserver/audit/record.h"
+#include "reference/apiserver/rest/strict_errors.h"
 #include "reference/base/strings.h"
 
 namespace kp::apiserver {
@@ -70,6 +71,21 @@ FieldValidation FieldValidationOf(const transport::HttpRequest& request) {
   return text == "Ignore" ? FieldValidation::kIgnore : FieldValidation::kWarn;
 }
 
+namespace {
+
+std::vector<std::string> StrictErrorsOf(const Call& call, const api::Kind& kind, const api::DecodeReport& report,
+                                        const std::vector<std::string>& duplicates) {
+  const std::string type = MediaTypeOf(call.request.headers.Get("content-type"));
+  if (IsYaml(type)) {
+    std::vector<std::string> errors = StrictErrorsByPhase(report.unknown_fields, {});
+    if (!duplicates.empty()) errors.insert(errors.begin(), YamlDuplicatesError(call.request.body));
+    return errors;
+  }
+  if (type == api::kProtobufMediaType || api::CustomSchemaOf(kind) != nullptr)
+    return StrictErrorsByPhase(report.unknown_fields, duplicates);
+  return StrictErrorsInTextOrder(call.request.body, report.unknown_fields, duplicates);
+}
+
 ApiResult<Value> CheckDecoded(Call& call, const api::Kind& kind, const Value& object,
                               const std::vector<std::string>& duplicates, FieldValidation validation) {
   api::DecodeReport report;
@@ -77,17 +93,14 @@ ApiResult<Value> CheckDecoded(Call& call, const api::Kind& kind, const Value& ob
   if (!report.type_errors.empty()) {
     return ApiStatus::BadRequest(CannotBeHandled(kind, WhyUndecodable(report)));
   }
-  const std::vector<std::string> strict = report.StrictErrors(duplicates);
-  if (!strict.empty() && validation == FieldValidation::kStrict) {
+  if (validation == FieldValidation::kIgnore || (report.unknown_fields.empty() && duplicates.empty())) return canonical;
+  const std::vector<std::string> strict = StrictErrorsOf(call, kind, report, duplicates);
+  if (validation == FieldValidation::kStrict) {
     return ApiStatus::BadRequest(CannotBeHandled(kind, "strict decoding error: " + Join(strict, ", ")));
   }
-  if (validation == FieldValidation::kWarn) {
-    call.warnings.insert(call.warnings.end(), strict.begin(), strict.end());
-  }
+  for (std::string& warning : StrictWarnings(strict)) call.warnings.push_back(std::move(warning));
   return canonical;
 }
-
-namespace {
 
 ApiResult<Value> ParseBody(const Call& call, const api::Registry& registry, const api::Kind& kind,
                            std::vector<std::string>& duplicates) {

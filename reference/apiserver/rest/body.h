@@ -27,10 +27,6 @@ api::ApiResult<api::Value> ReadDeleteOptions(Call& call, const api::Registry& re
 // With apiVersion and kind, which clients may leave out; others than those of `kind` are a mistake.
 api::ApiResult<api::Value> WithTypeOf(const api::Kind& kind, const api::Value& object);
 
-// What ReadObject does after parsing: for objects that a patch made.
-api::ApiResult<api::Value> CheckDecoded(Call& call, const api::Kind& kind, const api::Value& object,
-                                        const std::vector<std::string>& duplicates, FieldValidation validation);
-
 std::vector<std::string> AcceptedBodyTypes();
 // Of a report with type errors: the first, as Go's decoder stops there.
 std::string WhyUndecodable(const api::DecodeReport& report);

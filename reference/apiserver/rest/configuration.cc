@@ -7,6 +7,7 @@
 #include "reference/api/codecs/yaml.h"
 #include "reference/apiserver/audit/record.h"
 #include "reference/apiserver/rest/body.h"
+#include "reference/apiserver/rest/strict_errors.h"
 #include "reference/base/strings.h"
 
 namespace kp::apiserver {
@@ -49,6 +50,18 @@ ApiResult<Value> ReadConfiguration(const Call& call, const api::Kind& kind) {
     return ApiStatus::BadRequest("metadata.managedFields must be nil");
   }
   return *parsed;
+}
+
+// Source: k8s.io/apiserver pkg/endpoints/handlers/patch.go, applyPatcher.
+ApiStatus CheckConfigurationKeys(Call& call) {
+  const FieldValidation validation = FieldValidationOf(call.request);
+  const std::string error = validation == FieldValidation::kIgnore ? "" : YamlDuplicatesError(call.request.body);
+  if (error.empty()) return {};
+  const std::string converting = "error converting YAML to JSON: " + error;
+  if (validation == FieldValidation::kStrict)
+    return ApiStatus::BadRequest("error strict decoding patch: " + converting);
+  for (std::string& warning : StrictWarnings({error})) call.warnings.push_back(std::move(warning));
+  return {};
 }
 
 ApiResult<Value> DecodeApplied(const api::Kind& kind, const Value& object) {

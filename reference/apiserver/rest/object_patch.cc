@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "reference/api/codecs/json.h"
+#include "reference/api/codecs/typed_json.h"
 #include "reference/api/custom_schema.h"
 #include "reference/api/patch/go_text.h"
 #include "reference/api/patch/merge_patch.h"
@@ -10,6 +11,7 @@
 #include "reference/api/patch/schema_patch_meta.h"
 #include "reference/api/patch/strategic_patch.h"
 #include "reference/apiserver/audit/record.h"
+#include "reference/apiserver/rest/strict_errors.h"
 #include "reference/base/strings.h"
 
 namespace kp::apiserver {
@@ -25,7 +27,9 @@ ApiResult<Value> Apply(const api::Kind& kind, const Value& current, const PatchB
   if (body.form == PatchForm::kStrategic) {
     return api::ApplyStrategicPatch(current, body.patch, api::SchemaPatchMeta(), kind.message);
   }
-  ApiResult<Value> patched = api::ApplyJsonPatch(current, body.patch);
+  // Its paths refer to the object as clients read it, with the empty fields that Go's types always write.
+  const bool is_custom = api::CustomSchemaOf(kind) != nullptr;
+  ApiResult<Value> patched = api::ApplyJsonPatch(is_custom ? current : api::AsTyped(kind, current), body.patch);
   // Upstream keeps to itself why a patch does not apply.
   if (!patched.ok() && patched.error().code() == 422) return ApiStatus(422, "Invalid", patched.error().message());
   return patched;
@@ -112,7 +116,7 @@ ApiResult<Value> PatchObject(Call& call, const api::Kind& kind, const Value& cur
     return Undecodable(body, *patched, WhyUndecodable(report));
   }
   call.warnings.clear();
-  std::vector<std::string> strict = report.StrictErrors(body.duplicates);
+  std::vector<std::string> strict = StrictErrorsByPhase(report.unknown_fields, body.duplicates);
   if (strict.empty() || body.validation == FieldValidation::kIgnore) return canonical;
   if (body.validation == FieldValidation::kStrict) {
     return Undecodable(body, *patched, "strict decoding error: " + Join(strict, ", "));

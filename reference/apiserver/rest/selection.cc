@@ -22,6 +22,9 @@ std::string_view FieldOf(const api::Kind& kind, const Value& object, std::string
   for (const api::SelectableField& field : kind.selectable) {
     if (field.label != label) continue;
     const Value& value = api::AtDottedPath(object, field.path);
+    // Source: kubernetes pkg/registry/core/event/strategy.go, ToSelectableFields.
+    if (field.path == "source.component" && value.empty() && kind.gvk.group.empty())
+      return object["reportingComponent"].AsString();
     if (field.is_bool) return value.AsBool() ? "true" : "false";
     if (!value.is_int() && !field.is_number) return value.AsString();
     number = std::to_string(value.AsInt());

@@ -33,8 +33,12 @@ std::string EndOfLog(const std::string& log) {
     if (rest.ends_with('\n')) rest.remove_suffix(1);
     const size_t start = rest.rfind('\n') + 1;  // 0 when there is none
     std::string_view line = rest.substr(start);
-    for (int words = 0; words < 3; ++words) line.remove_prefix(std::min(line.find(' ') + 1, line.size()));
-    text.insert(0, std::string(line) + "\n");
+    const auto drop_word = [&] { line.remove_prefix(std::min(line.find(' ') + 1, line.size())); };
+    drop_word();  // the time
+    drop_word();  // the stream
+    const bool is_partial = line.starts_with('P');
+    drop_word();
+    text.insert(0, std::string(line) + (is_partial ? "" : "\n"));
     rest = rest.substr(0, start);
   }
   return text.size() <= kLongestLogMessage ? text : text.substr(text.size() - kLongestLogMessage);

@@ -63,7 +63,7 @@ std::string LogLines(std::string_view stream, std::string_view text, int64_t wal
 
 std::string LastLogLine(std::string_view stream, int64_t wall_nanos, std::string& rest) {
   std::string line;
-  if (!rest.empty()) AppendLine(line, stream, 'F', rest, wall_nanos);
+  if (!rest.empty()) AppendLine(line, stream, 'P', rest, wall_nanos);
   rest.clear();
   return line;
 }

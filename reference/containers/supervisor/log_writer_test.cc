@@ -20,7 +20,7 @@ TEST(LogWriter, WritesLinesInTheCriFormat) {
 TEST(LogWriter, KeepsALastLineWithoutItsEnd) {
   std::string rest;
   EXPECT_EQ(LogLines("stderr", "end", kNow, rest), "");
-  EXPECT_EQ(LastLogLine("stderr", kNow, rest), "2025-01-01T00:00:00.123456789Z stderr F end\n");
+  EXPECT_EQ(LastLogLine("stderr", kNow, rest), "2025-01-01T00:00:00.123456789Z stderr P end\n");
 }
 
 TEST(LogWriter, CutsLongLinesIntoParts) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "reference/api/codecs/typed_json.h"
 #include "reference/client/resources.h"
 #include "reference/controllers/framework/ownership.h"
 #include "reference/controllers/framework/template_hash.h"
@@ -16,6 +17,15 @@ using api::Value;
 using client::kControllerRevisions;
 
 namespace {
+
+Value PatchTo(const Value& pod_template) {
+  return Obj({{"spec", Obj({{"template", pod_template.With("$patch", "replace")}})}});
+}
+
+// kubectl and Kubernetes's own controllers compare the bytes of a revision with those that they would write.
+Value AsWrittenByGo(const Value& pod_template) {
+  return api::AsTyped(api::BuiltinKind("", "v1", "PodTemplate"), Obj({{"template", pod_template}}))["template"];
+}
 
 void CreateRevision(const ClusterView& view, const client::Resource& owners, const RevisedWorkloadView& owner,
                     std::string_view hash_label, const Value& data, int64_t number, Plan& plan) {
@@ -54,8 +64,11 @@ std::optional<RevisionList> SyncRevisions(const ClusterView& view, const client:
   std::ranges::sort(revisions, {}, [](const ControllerRevisionView& revision) {
     return std::tuple(revision.Revision(), revision.CreationTimestamp(), revision.Name());
   });
-  const Value data = Obj({{"spec", Obj({{"template", owner.Template().With("$patch", "replace")}})}});
-  const auto has_template = [&](const ControllerRevisionView& revision) { return revision.Data() == data; };
+  const Value data = PatchTo(AsWrittenByGo(owner.Template()));
+  // Earlier versions of kubeproof stored the template without its empty fields.
+  const auto has_template = [&](const ControllerRevisionView& revision) {
+    return revision.Data() == data || revision.Data() == PatchTo(owner.Template());
+  };
   if (!revisions.empty() && has_template(revisions.back())) return revisions;
   if (owner.IsBeingDeleted()) return std::nullopt;
   const int64_t next = revisions.empty() ? 1 : revisions.back().Revision() + 1;

@@ -59,6 +59,20 @@ std::optional<Refusal> Shortage(const Value& pod, const std::vector<Value>& othe
   return std::nullopt;
 }
 
+// Others advertise these in the Node object. One that is missing there belongs to the cluster, and is not checked.
+// Source: kubernetes pkg/kubelet/lifecycle/predicate.go, removeMissingExtendedResources.
+std::optional<Refusal> ShortageOfExtended(const Value& pod, const std::vector<Value>& others, const NodeView& node,
+                                          const std::map<std::string, std::string>& own) {
+  std::map<std::string, std::string> extended;
+  for (const api::Member& member : node.NodeStatus()["capacity"].members()) {
+    const std::string name(member.key.text());
+    if (!own.contains(name)) extended[name] = member.value.str();
+  }
+  std::optional<Refusal> shortage = extended.empty() ? std::nullopt : Shortage(pod, others, extended);
+  if (shortage) shortage->by_node_object = true;
+  return shortage;
+}
+
 bool HasOtherSystem(const Value& system) { return !system.is_null() && system.AsString() != "linux"; }
 
 bool WantsTakenPort(const Value& pod, const std::vector<Value>& others) {
@@ -108,6 +122,7 @@ std::optional<Refusal> RefusalFor(const Value& pod, const std::vector<Value>& ot
     return Refusal{"PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS"};
   }
   if (auto shortage = Shortage(pod, others, resources)) return shortage;
+  if (auto shortage = ShortageOfExtended(pod, others, NodeView(node), resources)) return shortage;
   const Value& required = view.NodeAffinity()["requiredDuringSchedulingIgnoredDuringExecution"];
   if (!api::AllowsNode(view.NodeSelector(), required, node)) {
     return FailedPredicate("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");

@@ -75,6 +75,16 @@ bool PodWorker::IsStarting() const {
   return starting;
 }
 
+bool PodWorker::IsReplacingContainer() const {
+  if (IsTerminating() || !state_.final_reason.empty()) return false;
+  return std::ranges::any_of(state_.containers, [](const auto& entry) {
+    const ContainerState& state = entry.second;
+    const bool is_coming =
+        state.phase == Phase::kPulling || state.phase == Phase::kPulled || state.phase == Phase::kStarting;
+    return is_coming && !state.started_image.empty() && state.started_image != state.tried_image;
+  });
+}
+
 // First the sandbox, then the init containers one by one, then all others at once.
 void PodWorker::Run(Turn& turn) {
   if (state_.sandbox == SandboxPhase::kNone) {

@@ -87,6 +87,8 @@ class PodWorker {
   bool IsTerminating() const { return pod_.IsBeingDeleted(); }
   // Some containers are yet to run for the first time, and nothing has gone wrong or ended.
   bool IsStarting() const;
+  // A container has been stopped for another image, and its successor has neither started nor failed yet.
+  bool IsReplacingContainer() const;
   bool AllStopped() const;
   // Nothing runs any more, and nothing will.
   bool HasStopped() const { return AllStopped() && (IsTerminating() || IsTerminal() || !state_.final_reason.empty()); }

@@ -38,6 +38,8 @@ bool PodStatusWriter::WaitsForStart() {
 
 void PodStatusWriter::Write() {
   if (WaitsForStart()) return;
+  // Upstream stops the old container and starts the new one in a single SyncPod, and reports no status in between.
+  if (pod_.worker.IsReplacingContainer()) return;
   if (IsWriting()) {
     state_ = State::kOutdated;
     return;

@@ -105,7 +105,10 @@ Script ReadShell(std::string_view line) {
       script.known = operand == "true" || operand == ":" || words.back() == "infinity";
       return script;
     }
-    if (program == "echo") script.output += Join({words.begin() + 1, words.end()}, " ") + "\n";
+    if (program == "echo") {
+      const bool ends_line = words.size() < 2 || words[1] != "-n";
+      script.output += Join({words.begin() + (ends_line ? 1 : 2), words.end()}, " ") + (ends_line ? "\n" : "");
+    }
     script.exit_code = program == "false" ? 1 : 0;
     if (program == "exit") {
       script.exit_code = words.size() > 1 ? static_cast<int>(ParseInt(words[1]).value_or(2) & 255) : 0;

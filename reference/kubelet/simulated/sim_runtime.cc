@@ -95,7 +95,8 @@ std::shared_ptr<const ContainerConfig> Reduced(const ContainerConfig& config) {
 std::string LogOf(const std::string& output, WallTime now) {
   std::string log;
   for (std::string_view line : Split(output, '\n')) {
-    if (!line.empty()) log += FormatRfc3339Micro(now) + " stdout F " + std::string(line) + "\n";
+    const char* tag = line.data() + line.size() == output.data() + output.size() ? " stdout P " : " stdout F ";
+    if (!line.empty()) log += FormatRfc3339Micro(now) + tag + std::string(line) + "\n";
   }
   return log;
 }

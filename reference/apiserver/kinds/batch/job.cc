@@ -167,7 +167,7 @@ FieldCauses ValidateUpdate(const Value& object, const Value& old) {
   }
   const Value& pods = spec["template"].value();
   const Value allowed = HasNoPods(old) ? WithFreedom(before["template"], pods) : before["template"];
-  if (pods != allowed) spec["template"].Invalid("field is immutable");
+  if (pods != allowed) (HasNoPods(old) ? spec["template"]["spec"] : spec["template"]).Invalid("field is immutable");
   return causes;
 }
 

@@ -198,7 +198,9 @@ void CheckConditions(const Checked& conditions) {
     }
     const std::string_view opposite = type.text() == "Approved" ? "Denied" : "Approved";
     if ((type.text() == "Approved" || type.text() == "Denied") && seen.count(opposite) != 0) {
-      conditions.Holding(type.value()).Invalid("Approved and Denied conditions are mutually exclusive");
+      conditions.Holding(Value(R"({conditions[{"type": "Approved"}], conditions[{"type": "Denied"}]})"))
+          .Invalid(
+              R"(must specify at most one of: `conditions[{"type": "Approved"}]`, `conditions[{"type": "Denied"}]`)");
     }
     seen.insert(type.text());
   }

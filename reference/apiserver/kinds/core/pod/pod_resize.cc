@@ -4,8 +4,11 @@
 #include <string>
 
 #include "reference/api/policy/qos_class.h"
+#include "reference/api/policy/quota_use.h"
 #include "reference/apiserver/kinds/checked.h"
 #include "reference/apiserver/kinds/core/limits.h"
+#include "reference/apiserver/storage/storage.h"
+#include "reference/base/strings.h"
 
 namespace kp::apiserver {
 
@@ -51,6 +54,33 @@ Value WithoutCompute(const Value& amounts) {
   return rest.empty() ? Value() : rest;
 }
 
+// Source: kubernetes plugin/pkg/admission/podresize, the plugin PodResizeValidator.
+api::ApiStatus CheckRoomOnNode(const HookContext& context, const Value& pod) {
+  constexpr int kFirstWithPlugin = 36;
+  const std::string name = pod["spec"]["nodeName"].str();
+  if (context.release < kFirstWithPlugin || name.empty()) return {};
+  const Value node = context.Find({&api::BuiltinKind("", "v1", "Node"), "", name});
+  const auto forbid = [&](const std::string& why) {
+    return api::ApiStatus::Forbidden("", "pods", pod["metadata"]["name"].AsString(), why);
+  };
+  if (node.is_null()) return forbid("node " + Quote(name) + " not found");
+  api::QuotaUse requests = api::PodUse(pod["spec"], "requests");
+  for (const auto& [resource, amount] : api::AmountsOf(pod["spec"]["overhead"])) requests[resource] += amount;
+  std::vector<std::string> shortages;
+  for (const std::string resource : {"cpu", "memory"}) {
+    const api::Quantity allocatable = api::Quantity::OrZero(node["status"]["allocatable"][resource]);
+    if (requests[resource] <= allocatable) continue;
+    const auto number = [&](const api::Quantity& amount) {
+      return std::to_string(resource == "cpu" ? amount.MilliValue() : amount.Value());
+    };
+    shortages.push_back(resource + ", requested: " + number(requests[resource]) +
+                        ", allocatable: " + number(allocatable));
+  }
+  if (shortages.empty()) return {};
+  return forbid("node didn't have enough allocatable resources: " + Join(shortages, "; "))
+      .WithCause({"NodeCapacity", "", ""});
+}
+
 }  // namespace
 
 Value WithResourcesOf(const Value& pod, const Value& other) {
@@ -81,6 +111,7 @@ api::ApiStatus AdmitResize(const HookContext& context, const Value& pod) {
     return api::ApiStatus::Invalid("", "Pod", pod["metadata"]["name"].AsString(),
                                    {api::ForbiddenCause("[]", "pods with pod-level resources cannot be resized")});
   }
+  if (api::ApiStatus room = CheckRoomOnNode(context, pod); !room.ok()) return room;
   return CheckLimits(LimitRangesIn(context, pod), "pods", pod);
 }
 
