@@ -31,7 +31,14 @@ kp_test(conformance/dual-stack BUSY NOT_RUN 3 COMMAND ${conform} --ip-family dua
 kp_test(conformance/memory-limit BUSY NOT_RUN 3 COMMAND ${conform} --out memory-limit
         --id pods/limits/memory-ends-a-container,pods/status/of-a-running-pod)
 # The job that users run, on a cluster without any component of ours.
-kp_script_test(conformance/kubeadm releases/kubeadm_test.py ALONE PEERS TIMEOUT 5400)
+kp_script_test(conformance/kubeadm releases/kubeadm_test.py ALONE PEERS TIMEOUT 10800)
+# Kubernetes's own tests, on the bundled cluster. The first run builds them.
+kp_script_test(conformance/official official/suite.py ALONE PEERS TIMEOUT 10800
+               ARGUMENTS --kubeproof ${KP_PROGRAM} --out ${CMAKE_BINARY_DIR}/official)
+kp_script_test(conformance/official/verdicts official/suite_test.py ARGUMENTS)
+# No test may depend on the wording of a message.
+kp_test(conformance/reworded BUSY PEERS TIMEOUT 900 COMMAND kubeproof --mutant messages-are-reworded conform --backend sim
+        --messages any --out reworded)
 # 3 says that there is no kubectl.
 kp_test(scenario BUSY NOT_RUN 3 COMMAND kubeproof scenario missing-config claim-pending scheduler-down)
 

@@ -205,3 +205,11 @@
   when: duplicates are written through the status subresource
   then: the request is rejected with 422 for the set and the map, and accepted for the atomic list
   runs_on: [sim, process, remote]
+- id: api/custom/rules-have-the-documented-functions
+  level: must
+  source: ["https://kubernetes.io/docs/reference/using-api/cel/"]
+  since: "1.30"
+  given: a CRD whose rules call the standard macros and the functions for strings, lists, sets, regular expressions, URLs, quantities and optional values
+  when: a custom resource is created for which all rules are true
+  then: it is accepted, and another one is rejected with 422
+  runs_on: [sim, process, remote]

@@ -153,3 +153,11 @@
   when: they are created
   then: only a list of JSONPatch, or an Object for an apply configuration, is accepted; dyn and an empty list are not
   runs_on: [sim, process, remote]
+- id: api/policy/checks-the-types-of-message-expressions
+  level: must
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/typechecking.go"]
+  since: "1.30"
+  given: a ValidatingAdmissionPolicy for ConfigMaps whose messageExpression reads the nonexistent field spec
+  when: the policy is created
+  then: status.typeChecking has a warning for the messageExpression
+  runs_on: [sim, process, remote]

@@ -165,3 +165,10 @@
   when: its approval and status subresources are read, patched and updated
   then: the conditions, the certificate and the annotations are stored as they were written
   runs_on: [sim, process, remote]
+- id: auth/certificates/only-what-fits-a-kubelet-is-approved
+  level: must
+  source: ["UP:CSR-08"]
+  given: requests for a kubelet client certificate from a user who is bound to the nodeclient ClusterRole
+  when: one has a node's subject and usages, and the others have another organization, another common name, a DNS name or a further usage
+  then: only the first is approved automatically
+  runs_on: [sim, process, remote]

@@ -191,3 +191,11 @@
   then: one pod for each driver is scheduled, and a third pod is unschedulable
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
+- id: scheduling/score/a-taint-outweighs-a-preferred-affinity
+  level: must
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/apis/config/v1/default_plugins.go"]
+  given: two nodes, one of which has a PreferNoSchedule taint and matches the preferred node affinity of some pods
+  when: the pods are created one after another
+  then: all are scheduled on the other node, because taints have the higher weight
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process, remote]

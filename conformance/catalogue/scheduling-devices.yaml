@@ -69,3 +69,21 @@
   then: the pod gets a new claim
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+- id: scheduling/devices/rules-taint-only-what-they-select
+  level: must
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/api/resource/v1/types.go"]
+  since: "1.37"
+  given: DeviceTaintRules whose selectors each differ from a device in only the driver, the pool or the name
+  when: a pod claims the device
+  then: the pod is scheduled and is not evicted
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
+- id: scheduling/devices/tolerations-delay-or-prevent-eviction
+  level: must
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/api/resource/v1/types.go"]
+  since: "1.37"
+  given: two pods whose claims tolerate a device taint, one of them for two seconds
+  when: their devices get that taint with the effect NoExecute
+  then: only the pod with the limited toleration is evicted
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]

@@ -92,3 +92,11 @@
   then: the record contains a released version of the Kubernetes DNS specification
   needs: [dns]
   runs_on: [sim, process, remote]
+- id: services/dns/ignores-the-case-of-names
+  level: must
+  source: ["https://www.rfc-editor.org/rfc/rfc4343"]
+  given: a Service with a clusterIP
+  when: its DNS name is resolved with some letters in upper case
+  then: the lookup returns the cluster IP
+  needs: [dns]
+  runs_on: [sim, process, remote]

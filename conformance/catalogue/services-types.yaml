@@ -84,3 +84,12 @@
   then: the Service is accepted and gets an IPAddress object, and the ServiceCIDR is not removed until the Service is deleted
   needs: [alone]  # other tests' Services may get addresses of the range
   runs_on: [sim, process]
+- id: services/address/a-range-that-another-covers-can-be-deleted
+  level: must
+  source: ["UP:SERVICE-RANGES"]
+  since: "1.33"
+  given: a Service whose address is in two ServiceCIDRs
+  when: the narrower ServiceCIDR is deleted
+  then: it is removed although the Service stays
+  needs: [alone]
+  runs_on: [sim, process]

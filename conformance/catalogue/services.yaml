@@ -499,3 +499,11 @@
   then: the pod is listed in the EndpointSlice with the sidecar's port number
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+- id: services/endpoints/leave-out-terminating-pods
+  level: must
+  source: ["UP:ENDPOINTS-SYNC"]
+  given: a Service with one ready pod and one unready pod
+  when: both pods are deleted and are slow to stop
+  then: its Endpoints list neither of them
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]

@@ -264,7 +264,7 @@
   level: must
   source: ["https://github.com/kubernetes/api/blob/v0.37.3/core/v1/types.go"]
   since: "1.37"
-  given: a claim
+  given: a bound claim
   when: a pod that refers to it is created, stays without a node, and ends
   then: its condition Unused is True, then False, and then True again
   runs_on: [sim, process, remote]

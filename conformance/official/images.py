@@ -132,7 +132,8 @@ class Substitutes:
             "nonroot": Image([busybox], {"User": "1234", "Cmd": ["sh"]}),
             "pause": Image([self.program(pause, "pause")], {"Entrypoint": ["/pause"], "User": "65535:65535"}),
             issue: Image([self.program(self.programs / issue, issue)], {"Entrypoint": [f"/{issue}"]}),
-            "sample-apiserver": Image([busybox, self.program(server, server.name)], {"Entrypoint": [f"/{server.name}"]}),
+            "sample-apiserver": Image([busybox, self.program(server, server.name)],
+                                      {"Entrypoint": [f"/{server.name}"]}),
             **{name: Image([*agnhost, self.picture(name)], {"Entrypoint": ["/agnhost"], "Cmd": ["test-webserver"]})
                for name in ("kitten", "nautilus")}}
 

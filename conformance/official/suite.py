@@ -40,7 +40,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--mutant", metavar="NAME", help="enable this deliberate bug of the bundled cluster")
     parser.add_argument("--jobs", type=int, default=12, help="tests at a time (default: %(default)s)")
     parser.add_argument("--list", action="store_true", help="print the selection, and why other tests are left out")
-    parser.add_argument("--out", metavar="DIR", type=Path, help="for the reports (default: runs/official/TESTS-CLUSTER)")
+    parser.add_argument("--out", metavar="DIR", type=Path, help="for reports (default: runs/official/TESTS-CLUSTER)")
     parser.add_argument("flags", nargs="*", help="after --: flags for Ginkgo, such as --fail-fast")
     options = parser.parse_args()
     if options.mutant and options.cluster != "bundled":
@@ -82,10 +82,10 @@ def run_tests(specs: list[Spec], programs: Path, options: argparse.Namespace) ->
               "--dump-logs-on-failure=false"]
     with open(options.out / "log", "wb") as log:
         if options.cluster == "bundled":
-            mutant = [f"--mutant={options.mutant}"] if options.mutant else []
+            mutant = ["--mutant", options.mutant] if options.mutant else []
             up = [options.kubeproof, *mutant, "up", "--nodes=3", "--real-containers", "--", *ginkgo]
-            subprocess.run([CONFINE, "sh", "-c", IMPORT_AND_RUN, options.kubeproof, images, *up], stdout=log, stderr=log,
-                           check=False)
+            subprocess.run([CONFINE, "sh", "-c", IMPORT_AND_RUN, options.kubeproof, images, *up], stdout=log,
+                           stderr=log, check=False)
             return
         binaries = releases.kubeadm_programs(options.kubeproof, releases.NEWEST)
         with kubeadm_cluster(options.kubeproof, binaries, releases.etcd()) as lab:

@@ -187,7 +187,8 @@ class Running(unittest.TestCase):
         self.enterContext(mock.patch.object(go_builds, "go", lambda directory, *_: str(directory / "go.mod")))
         self.enterContext(mock.patch.object(go_builds.KubernetesModule, "build_commands", build))
         for _ in range(2):
-            self.assertEqual(releases.components(program, NEWEST), self.directory / f"kubeproof/kubernetes/{NEWEST}/bin")
+            self.assertEqual(releases.components(program, NEWEST),
+                             self.directory / f"kubeproof/kubernetes/{NEWEST}/bin")
         self.assertEqual(builds, [releases.COMPONENTS])
 
     def test_a_failed_build_leaves_no_entry_and_gives_not_run(self):

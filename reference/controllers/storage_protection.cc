@@ -1,5 +1,5 @@
 // Finalizers of claims and volumes: what is in use stays, marked as Terminating, until it no longer is. Also
-// the condition Unused of claims.
+// the condition Unused of bound claims.
 // Source: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#storage-object-in-use-protection
 #include <algorithm>
 
@@ -97,6 +97,7 @@ class ClaimProtection : public Controller {
     const std::vector<PodView> pods = view.List<PodView>(kPods, ns);
     if (!claim.IsBeingDeleted()) {
       const Value& status = claim.object()["status"];
+      if (status["phase"] != Value("Bound")) return plan;
       const Value conditions = WithUnusedCondition(status["conditions"], pods, claim, now);
       plan.SetStatus(kPersistentVolumeClaims, claim.object(), status.With("conditions", conditions));
       return plan;

@@ -56,9 +56,14 @@ TEST(ClaimProtection, LetsAClaimGoThatNoPodUses) {
   EXPECT_TRUE(look().empty());
   claims["n/c"] = claim;
   EXPECT_TRUE(look().empty());
+  claims["n/c"] = claim.With({"status", "phase"}, "Bound");
+  ASSERT_EQ(look().writes.size(), 1U);
+  EXPECT_TRUE(api::HasCondition(look().writes[0].body, "Unused", "False")) << "a pod without a node uses it, too";
+  claims["n/c"] = look().writes[0].body;
+  EXPECT_TRUE(look().empty());
 
   EXPECT_THAT(Woken(*controller, kPersistentVolumeClaims, claim, going), ElementsAre("n/c"));
-  EXPECT_THAT(Woken(*controller, kPersistentVolumeClaims, Value(), claim), IsEmpty());
+  EXPECT_THAT(Woken(*controller, kPersistentVolumeClaims, Value(), claim), ElementsAre("n/c"));
   EXPECT_THAT(Woken(*controller, kPods, using_claim("c"), Value()), ElementsAre("n/c"));
 }
 

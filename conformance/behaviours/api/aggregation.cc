@@ -200,7 +200,7 @@ BEHAVIOUR("api/aggregation/says-why-it-is-unavailable") {
   t.MustCreate(kServices, Named(OwnServer::kService).With("spec", Obj({{"ports", ports}})));
   dreams.AwaitCondition("False", "ServicePortError");
   t.Step("the right port, and no server");
-  const Value port = Obj({{"name", "https"}, {"port", dreams.port()}, {"protocol", "TCP"}});
+  const Value port = Obj({{"name", "https"}, {"port", dreams.port()}, {"targetPort", 1}, {"protocol", "TCP"}});
   t.MustPatch(kServices, OwnServer::kService, PatchType::kMerge, Obj({{"spec", Obj({{"ports", Arr({port})}})}}));
   dreams.AwaitCondition("False", "EndpointsNotFound");
   const Value slice = Named("s")

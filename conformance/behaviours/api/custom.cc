@@ -1,6 +1,8 @@
 // Kinds that a cluster defines itself.
 #include "conformance/behaviours/api/custom.h"
 
+#include <algorithm>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/config/bounds.h"
 #include "conformance/behaviours/exchange.h"

@@ -175,6 +175,16 @@ BEHAVIOUR("api/policy/warns-of-fields-that-do-not-exist") {
            "it names the kind and the field: " + text);
 }
 
+BEHAVIOUR("api/policy/checks-the-types-of-message-expressions") {
+  const std::string name = t.UniqueName("policy");
+  const Value spec = PolicySpec(t, Arr({Rule("true").With("messageExpression", "string(object.spec.replicas)")}));
+  t.MustCreate(kValidatingAdmissionPolicies, Object("ValidatingAdmissionPolicy", name, spec));
+  const Value checked = t.EventuallyObject(kValidatingAdmissionPolicies, name, "its types have been checked",
+                                           [](const Value& now) { return now["status"].Has("typeChecking"); });
+  t.ExpectEq(checked["status"]["typeChecking"]["expressionWarnings"][0]["fieldRef"],
+             "spec.validations[0].messageExpression", "the expression with a warning");
+}
+
 BEHAVIOUR("api/policy/warns-where-the-binding-says-so") {
   const std::string name =
       Bind(t, PolicySpec(t, Arr({Rule("object.data.size == '1'")})), Obj({{"validationActions", Arr({"Warn"})}}));

@@ -211,6 +211,35 @@ BEHAVIOUR("auth/certificates/kubelets-are-approved-by-their-rights") {
   });
 }
 
+BEHAVIOUR("auth/certificates/only-what-fits-a-kubelet-is-approved") {
+  const std::string user = NewUser(t, "installer");
+  BindEverywhere(t, user, "system:certificates.k8s.io:certificatesigningrequests:nodeclient");
+  GrantEverywhere(t, user, Arr({Rule({"create", "get"}, {"certificates.k8s.io"}, {"certificatesigningrequests"})}));
+  AwaitMayGet(t, user, {kCertificateSigningRequests, "", "none", ""}, true, "the user may write requests");
+  const auto ask = [&](const Wanted& wanted) {
+    std::string name;
+    t.As({.user = user}, [&] { name = Request(t, wanted).name; });
+    return name;
+  };
+  const wire::RequestedNames names = NodeNames(t.UniqueName("node"));
+  wire::RequestedNames with_host = names;
+  with_host.dns_names = {"example.com"};
+  const std::vector<std::string> usages = {"digital signature", "client auth"};
+  std::vector<std::string> unfit;
+  for (const Wanted& wanted :
+       {Wanted{kKubeletSigner, {.common_name = names.common_name}, usages},
+        Wanted{kKubeletSigner, {.common_name = "ann", .organizations = names.organizations}, usages},
+        Wanted{kKubeletSigner, with_host, usages},
+        Wanted{kKubeletSigner, names, {"digital signature", "client auth", "server auth"}}}) {
+    unfit.push_back(ask(wanted));
+  }
+  const std::string fit = ask({kKubeletSigner, names, usages});
+  t.Eventually(
+      "the request that fits is approved", [&] { return IsApproved(t, fit); }, 60s);
+  t.Always("no other is",
+           [&] { return std::ranges::none_of(unfit, [&](const std::string& name) { return IsApproved(t, name); }); });
+}
+
 BEHAVIOUR("auth/certificates/old-requests-are-deleted") {
   const std::string issued = Request(t, {.seconds = 36000}).name;
   const std::string pending = Request(t, {}).name;

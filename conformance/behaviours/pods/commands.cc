@@ -98,7 +98,7 @@ BEHAVIOUR("pods/environment/shows-where-a-pod-runs") {
 }
 
 BEHAVIOUR("pods/environment/names-services") {
-  const Value ports = Arr({Obj({{"port", 8765}, {"targetPort", 8080}, {"protocol", "TCP"}})});
+  const Value ports = Arr({Obj({{"name", "my-sql"}, {"port", 8765}, {"targetPort", 8080}, {"protocol", "TCP"}})});
   const Value service =
       t.MustCreate(client::kServices, Service("my-db", Obj({{"no", "pod"}})).With({"spec", "ports"}, ports));
   const std::string address = service["spec"]["clusterIP"].str();
@@ -106,13 +106,14 @@ BEHAVIOUR("pods/environment/names-services") {
                                             "env",
                                             "MY_DB_SERVICE_HOST",
                                             "MY_DB_SERVICE_PORT",
+                                            "MY_DB_SERVICE_PORT_MY_SQL",
                                             "MY_DB_PORT",
                                             "MY_DB_PORT_8765_TCP",
                                             "MY_DB_PORT_8765_TCP_PROTO",
                                             "MY_DB_PORT_8765_TCP_PORT",
                                             "MY_DB_PORT_8765_TCP_ADDR"};
   const std::string url = "tcp://" + address + ":8765";
-  const std::string expected = address + "\n8765\n" + url + "\n" + url + "\ntcp\n8765\n" + address + "\n";
+  const std::string expected = address + "\n8765\n8765\n" + url + "\n" + url + "\ntcp\n8765\n" + address + "\n";
   t.KeepContainersAlive();
   int tries = 0;
   // Nodes hear of a Service a little later.

@@ -59,6 +59,14 @@ Value Claiming(std::string_view pod, std::string_view source, std::string_view n
   return PodOf(pod, {container}).With({"spec", "resourceClaims"}, Arr({Obj({{"name", "d"}, {source, name}})}));
 }
 
+std::string CreateTaintRule(Context& t, const Value& selector, std::string_view effect) {
+  const std::string name = t.UniqueName("rule");
+  const Value taint = Obj({{"key", "example.com/broken"}, {"effect", effect}});
+  t.MustCreate(client::kDeviceTaintRules,
+               Named(name).With("spec", Obj({{"deviceSelector", selector}, {"taint", taint}})));
+  return name;
+}
+
 }  // namespace
 
 BEHAVIOUR("scheduling/devices/decide-where-a-pod-runs") {
@@ -151,12 +159,7 @@ BEHAVIOUR("scheduling/devices/templates-make-a-claim-for-each-pod") {
 BEHAVIOUR("scheduling/devices/rules-taint-them") {
   const Devices devices = Offer(t, 1);
   const auto taint = [&](std::string_view effect) {
-    const std::string name = t.UniqueName("rule");
-    const Value selector = Obj({{"driver", kDriver}, {"pool", devices.device_class}});
-    t.MustCreate(client::kDeviceTaintRules,
-                 Named(name).With("spec", Obj({{"deviceSelector", selector},
-                                               {"taint", Obj({{"key", "example.com/broken"}, {"effect", effect}})}})));
-    return name;
+    return CreateTaintRule(t, Obj({{"driver", kDriver}, {"pool", devices.device_class}}), effect);
   };
   const std::string rule = taint("NoSchedule");
   t.MustCreate(kResourceClaims, Named("a").With("spec", ClaimSpec(devices)));
@@ -184,6 +187,37 @@ BEHAVIOUR("scheduling/devices/a-missing-claim-delays-the-first-attempt") {
       "the pod without its claim has no condition", [&] { return !is_attempted(t.MustGet(kPods, "p")); }, 1s);
   t.MustCreate(kResourceClaims, Named("a").With("spec", ClaimSpec({.device_class = t.UniqueName("absent")})));
   t.EventuallyObject(kPods, "p", "the scheduler has attempted it", is_attempted);
+}
+
+BEHAVIOUR("scheduling/devices/rules-taint-only-what-they-select") {
+  const Devices devices = Offer(t, 1);
+  const Value selector = Obj({{"driver", kDriver}, {"pool", devices.device_class}, {"device", "d0"}});
+  for (const char* field : {"driver", "pool", "device"})
+    CreateTaintRule(t, selector.With(field, "other"), "NoSchedule");
+  t.MustCreate(kResourceClaims, Named("a").With("spec", ClaimSpec(devices)));
+  t.MustCreate(kPods, Claiming("p", "resourceClaimName", "a"));
+  AwaitNode(t, "p");
+  for (const char* field : {"driver", "pool", "device"}) CreateTaintRule(t, selector.With(field, "other"), "NoExecute");
+  t.Always("the pod stays", [&] { return !IsTerminating(t.MustGet(kPods, "p")); });
+}
+
+BEHAVIOUR("scheduling/devices/tolerations-delay-or-prevent-eviction") {
+  const Devices devices = Offer(t, 2);
+  const Value toleration = Obj({{"key", "example.com/broken"}, {"operator", "Exists"}, {"effect", "NoExecute"}});
+  const Value request = ClaimSpec(devices)["devices"]["requests"][0];
+  for (const auto& [name, tolerates] :
+       {std::pair("stays", toleration), {"goes", toleration.With("tolerationSeconds", 2)}}) {
+    const Value requests = Arr({request.With({"exactly", "tolerations"}, Arr({tolerates}))});
+    t.MustCreate(kResourceClaims, Named(name).With({"spec", "devices", "requests"}, requests));
+    t.MustCreate(kPods, Claiming(name, "resourceClaimName", name));
+    AwaitNode(t, name);
+  }
+  CreateTaintRule(t, Obj({{"driver", kDriver}, {"pool", devices.device_class}}), "NoExecute");
+  t.Eventually("the pod with a limited toleration is deleted", [&] {
+    const Context::ApiResult pod = t.Get(kPods, "goes");
+    return pod.ok() ? IsTerminating(*pod) : pod.error().code() == 404;
+  });
+  t.Always("the other pod stays", [&] { return !IsTerminating(t.MustGet(kPods, "stays")); });
 }
 
 }  // namespace kp::conformance

@@ -117,6 +117,24 @@ BEHAVIOUR("scheduling/taints/a-wish-decides-among-nodes") {
   }
 }
 
+BEHAVIOUR("scheduling/score/a-taint-outweighs-a-preferred-affinity") {
+  const std::string mark = t.UniqueName("m");
+  const std::string open = BareNode(t, {.labels = Obj({{"mark", mark}})});
+  const std::string liked = BareNode(t, {.labels = Obj({{"liked", mark}})});
+  AddTaint(t, liked, Obj({{"key", "kubeproof.test/last"}, {"effect", "PreferNoSchedule"}}));
+  t.MustPatch(kNodes, liked, client::PatchType::kMerge, Obj({{"metadata", Obj({{"labels", Obj({{"mark", mark}})}})}}));
+  t.MustCreate(kPods, PodForLabel("probe", "mark", mark).With({"spec", "nodeSelector", "liked"}, mark));
+  AwaitBound(t, "probe");
+  const Value term = Obj({{"matchExpressions", Arr({Obj({{"key", "liked"}, {"operator", "Exists"}})})}});
+  const Value preferred =
+      Obj({{"preferredDuringSchedulingIgnoredDuringExecution", Arr({Obj({{"weight", 100}, {"preference", term}})})}});
+  // With equal weights, the emptier node would get a pod as soon as the other had more.
+  for (const char* name : {"a", "b", "c", "d"}) {
+    t.MustCreate(kPods, PodForLabel(name, "mark", mark).With({"spec", "affinity", "nodeAffinity"}, preferred));
+    t.ExpectEq(AwaitBound(t, name), open, "the node of " + std::string(name));
+  }
+}
+
 BEHAVIOUR("scheduling/score/equals-are-chosen-by-chance") {
   const std::string mark = t.UniqueName("m");
   for (int i = 0; i < 2; ++i) BareNode(t, {.labels = Obj({{"mark", mark}})});

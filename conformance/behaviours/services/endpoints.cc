@@ -479,4 +479,21 @@ BEHAVIOUR("services/endpoints/of-many-services-come-in-seconds") {
   });
 }
 
+BEHAVIOUR("services/endpoints/leave-out-terminating-pods") {
+  t.KeepContainersAlive();
+  t.MustCreate(kServices, Service("s", Web()));
+  t.MustCreate(kPods, Pod("good", Web(), {"stubborn"}));
+  t.MustCreate(kPods, WithProbe(Pod("bad", Web(), {"stubborn"}), "readinessProbe", "false", 1));
+  const auto await_counts = [&](size_t count, std::string_view what) {
+    t.EventuallyObject(kEndpoints, "s", what, [&](const Value& endpoints) {
+      return Addresses(endpoints, "addresses").size() == count &&
+             Addresses(endpoints, "notReadyAddresses").size() == count;
+    });
+  };
+  await_counts(1, "both pods are listed");
+  for (const char* name : {"good", "bad"}) t.MustDelete(kPods, name, {.grace_period_seconds = 600});
+  await_counts(0, "neither is listed");
+  for (const char* name : {"good", "bad"}) t.MustDelete(kPods, name, {.grace_period_seconds = 0});
+}
+
 }  // namespace kp::conformance

@@ -69,6 +69,12 @@ BEHAVIOUR("services/dns/resolves-a-service") {
   AwaitAnswer(t, dns, name, TypeOf(address), {"NXDOMAIN"});
 }
 
+BEHAVIOUR("services/dns/ignores-the-case-of-names") {
+  Resolver dns(t);
+  const std::string address = t.MustCreate(kServices, Service("web", Web()))["spec"]["clusterIP"].str();
+  AwaitAnswer(t, dns, dns.NameOf("WeB"), TypeOf(address), {address});
+}
+
 BEHAVIOUR("services/dns/names-ports") {
   const Value ports = Arr({NamedPort("http", 80), NamedPort("admin", 81)});
   Resolver dns(t);

@@ -29,4 +29,21 @@ BEHAVIOUR("services/address/ranges-can-be-added") {
   t.EventuallyGone(kServiceCIDRs, range, 60s);
 }
 
+BEHAVIOUR("services/address/a-range-that-another-covers-can-be-deleted") {
+  const std::string narrow = t.UniqueName("range");
+  const std::string wide = t.UniqueName("range");
+  for (const auto& [name, cidr] : {std::pair(narrow, "10.201.78.0/25"), {wide, "10.201.78.0/24"}}) {
+    t.MustCreate(kServiceCIDRs, Named(name).With({"spec", "cidrs"}, Arr({cidr})));
+    t.EventuallyObject(kServiceCIDRs, name, "it is ready",
+                       [](const Value& now) { return HasCondition(now, "Ready", "True"); });
+  }
+  const Value service = Service("s", Obj({{"app", "web"}})).With({"spec", "clusterIP"}, "10.201.78.9");
+  t.Eventually("a Service has an address of both", [&] { return t.Create(kServices, service).ok(); });
+  t.MustDelete(kServiceCIDRs, narrow);
+  t.EventuallyGone(kServiceCIDRs, narrow, 60s);
+  t.MustDelete(kServices, "s");
+  t.MustDelete(kServiceCIDRs, wide);
+  t.EventuallyGone(kServiceCIDRs, wide, 60s);
+}
+
 }  // namespace kp::conformance

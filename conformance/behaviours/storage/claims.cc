@@ -253,7 +253,7 @@ BEHAVIOUR("storage/claim/says-whether-it-is-unused") {
       return HasCondition(claim, "Unused", status) && ConditionOf(claim, "Unused")["reason"] == Value(reason);
     });
   };
-  t.MustCreate(kPersistentVolumeClaims, Claim("a", t.UniqueName("none"), "1Gi"));
+  MakeStaticClaim(t, "a");
   await_unused("True", "NoPodsUsingPVC");
   t.MustCreate(client::kPods, PodWithClaim("p", "a", {"sleep"}).With({"spec", "schedulerName"}, "nobody"));
   await_unused("False", "PodUsingPVC");

@@ -1,4 +1,6 @@
 // Volumes of a storage driver (CSI) that runs on every node.
+#include <algorithm>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/storage/storage.h"
 

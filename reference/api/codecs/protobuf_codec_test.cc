@@ -201,7 +201,7 @@ TEST_F(ProtobufTypes, RefusesWhatIsMalformed) {
       {"3001", value("time")},                        // no message
       {"3206108094ebdc03", value("time")},            // 10^9 nanoseconds
       {"320b10ffffffffffffffffff01", value("time")},  // -1
-      {"32060881b4c4c321", value("time")},            // 9'000'000'001 seconds
+      {"3207088083d1ffaf07", value("time")},          // the first second of the year 10000
       {"32010a", value("time")},                      // cut short
       {"3a030a01ff", value("amount")},                // no UTF-8
       {"4206108080808008", value("either")},          // 2^31

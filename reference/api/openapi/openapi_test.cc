@@ -120,7 +120,7 @@ TEST(OpenApi, PropertiesSayAllThatClientsMayKnow) {
       {"since", R"({"allOf":[{"$ref":")" + meta + R"(Time"}],"description":"Since."})"},
       {"words", R"({"description":"Words.","items":{"type":"string"},"type":"array"})"},
       {"when", R"({"description":"When.","type":"string"})"},
-      {"apiVersion", R"({"description":"Version of the form that the object has.","type":"string"})"},
+      {"apiVersion", R"({"description":"APIVersion defines the version of the object's schema.","type":"string"})"},
   };
   const Value& thing = Sample()["components"]["schemas"]["example.v1.Thing"];
   for (const auto& [name, json] : cases) EXPECT_EQ(ToJson(thing["properties"][name]), json);

@@ -40,6 +40,12 @@ class PodResizerTest : public testing::Test, protected KubeletStage {
     const Value container = Obj({{"name", "c"}, {"resources", Resources(cpu)}});
     Patch(kPods, name, Obj({{"spec", Obj({{"containers", Arr({container})}})}}), "resize");
   }
+  // The API server refuses what exceeds a Node, so the kubelet meets that only while its Node overstates what it has.
+  void ResizeBeyondNode(const std::string& name) {
+    const Value status = Obj({{"allocatable", Obj({{"cpu", "8"}})}});
+    Patch(client::kNodes, Options().node.name, Obj({{"status", status}}), "status");
+    Resize(name, "5");
+  }
   Value Has(const std::string& name) { return Get(kPods, name)["status"]["containerStatuses"][0]["resources"]; }
   // Reason and message of a condition; "" when the pod has none of this type.
   std::string Condition(const std::string& name, const char* type) {
@@ -85,7 +91,7 @@ TEST_F(PodResizerTest, AContainerStartsWithWhatItHasGotMeanwhile) {
 
 TEST_F(PodResizerTest, AWishThatIsTakenBackIsForgotten) {
   Run("p", "1");
-  Resize("p", "5");
+  ResizeBeyondNode("p");
   EXPECT_TRUE(Until([this] { return !Trouble("p").empty(); }));
   Resize("p", "1");
   EXPECT_TRUE(Until([this] { return Trouble("p").empty(); }));
@@ -96,7 +102,7 @@ TEST_F(PodResizerTest, AWishThatIsTakenBackIsForgotten) {
 
 TEST_F(PodResizerTest, APodThatWaitsForResourcesEndsWhenItIsDeleted) {
   Run("p", "1", Value(), "stubborn");
-  Resize("p", "5");
+  ResizeBeyondNode("p");
   EXPECT_TRUE(Until([this] { return !Trouble("p").empty(); }));
   Pass(2s);
   Delete(kPods, "p", 0);
@@ -108,7 +114,7 @@ TEST_F(PodResizerTest, APodThatWaitsForResourcesEndsWhenItIsDeleted) {
 TEST_F(PodResizerTest, WhatTheNodeDoesNotHaveIsWaitedFor) {
   Run("p", "1");
   Run("other", "2");
-  Resize("p", "5");
+  ResizeBeyondNode("p");
   EXPECT_TRUE(Until([this] {
     return Trouble("p") == "Infeasible: Node didn't have enough capacity: cpu, requested: 5000, capacity: 4000";
   }));
@@ -172,7 +178,7 @@ TEST_F(PodResizerTest, WhatWaitsIsNotForgottenWhenTheKubeletStartsAgain) {
 // The node has been started again, too.
 TEST_F(PodResizerTest, APodThatWaitsForResourcesStartsWithThoseItHad) {
   Run("p", "1");
-  Resize("p", "5");
+  ResizeBeyondNode("p");
   EXPECT_TRUE(Until([this] { return !Trouble("p").empty(); }));
   Stop();
   StartSmall();

@@ -89,7 +89,7 @@ TEST(AdmissionPolicy, ChangesNothingThatGoes) {
         rule + "]}, mutations: [{" + given.substr(slash + 3) + "}]}}");
     return Listed(HooksFor("MutatingAdmissionPolicy", kGroup).validate(object), "spec.");
   };
-  const std::string patch = "patchType: JSONPatch, jsonPatch: {expression: '[]'}";
+  const std::string patch = "patchType: JSONPatch, jsonPatch: {expression: '[JSONPatch{}]'}";
   ExpectComplaints(
       judge, {{"CREATE / " + patch, ""},
               {"DELETE / " + patch, "matchConstraints.resourceRules.operations NotSupported"},
