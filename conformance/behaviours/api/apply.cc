@@ -47,6 +47,12 @@ Value WebWith(std::initializer_list<Value> containers) {
       .With({"spec", "template", "spec", "containers"}, Arr(containers));
 }
 
+// The default policy for the tag "latest" is Always. Since Kubernetes 1.35, while a node tries to pull a preloaded
+// image, all other pods with that image must pull it too.
+Value RunnableWeb() {
+  return WebWith({Obj({{"name", "c"}, {"image", TestImage()}, {"imagePullPolicy", "IfNotPresent"}})});
+}
+
 }  // namespace
 
 BEHAVIOUR("api/apply/creates-what-is-missing") {
@@ -130,7 +136,7 @@ BEHAVIOUR("api/apply/other-writes-take-fields") {
 }
 
 BEHAVIOUR("api/apply/scaling-takes-the-replicas") {
-  const Value web = WebWith({Obj({{"name", "c"}, {"image", TestImage()}})});
+  const Value web = RunnableWeb();
   MustApply(t, kDeployments, web, "ann");
   t.Must(t.Patch(kDeployments, "web", PatchType::kMerge, Obj({{"spec", Obj({{"replicas", 1}})}}), "scale",
                  {.field_manager = "carl"}),
@@ -145,7 +151,7 @@ BEHAVIOUR("api/apply/scaling-takes-the-replicas") {
 }
 
 BEHAVIOUR("api/apply/the-same-again-changes-nothing") {
-  const Value web = WebWith({Obj({{"name", "c"}, {"image", TestImage()}})});
+  const Value web = RunnableWeb();
   const auto apply = [&] { return MustApply(t, kDeployments, web.Without({"spec", "replicas"}), "ann"); };
   Value first = apply();
   Value again = apply();
