@@ -39,6 +39,7 @@ kp_script_test(conformance/official/verdicts official/suite_test.py ARGUMENTS)
 # No test may depend on the wording of a message.
 kp_test(conformance/reworded BUSY PEERS TIMEOUT 900 COMMAND kubeproof --mutant messages-are-reworded conform --backend sim
         --messages any --out reworded)
+set_tests_properties(conformance/reworded PROPERTIES PASS_REGULAR_EXPRESSION "no test detected the mutant")
 # 3 says that there is no kubectl.
 kp_test(scenario BUSY NOT_RUN 3 COMMAND kubeproof scenario missing-config claim-pending scheduler-down)
 
