@@ -47,7 +47,7 @@ Value WebWith(std::initializer_list<Value> containers) {
       .With({"spec", "template", "spec", "containers"}, Arr(containers));
 }
 
-// The default policy for the tag "latest" is Always. Since Kubernetes 1.35, while a node tries to pull a preloaded
+// The default policy for the tag "latest" is Always. On Kubernetes 1.37, while a node tries to pull a preloaded
 // image, all other pods with that image must pull it too.
 Value RunnableWeb() {
   return WebWith({Obj({{"name", "c"}, {"image", TestImage()}, {"imagePullPolicy", "IfNotPresent"}})});
