@@ -18,9 +18,9 @@ using api::Obj;
 using api::Value;
 
 // Of fixtures/testpod/testpod.sh.
-constexpr std::string_view kShellCommands[] = {"sleep", "exit", "true",  "false",   "sh",  "stubborn",
-                                               "http",  "tcp",  "get",   "env",     "cat", "write",
-                                               "hold",  "mark", "await", "changed", "tell"};
+constexpr std::string_view kShellCommands[] = {"sleep", "exit", "true",  "false",   "sh",   "stubborn",
+                                               "http",  "tcp",  "get",   "env",     "cat",  "write",
+                                               "hold",  "mark", "await", "changed", "tell", "link"};
 
 constexpr char kLogin[] = "test-image";  // the Secret's name
 

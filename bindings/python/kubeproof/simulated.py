@@ -19,7 +19,7 @@ HOW_TO_GET_REAL_CONTAINERS = ('mark the test with @pytest.mark.kubeproof(contain
 _RUNTIME = "simulated://"
 # The commands of the test image that reference/kubelet/simulated reproduces.
 _MODELED = {"", "allocate", "await", "burn", "changed", "crash", "crowd", "exit", "false", "fill", "grpc", "hold",
-            "http", "mark", "meet", "oom", "sh", "sleep", "stubborn", "tcp", "tell", "true", "write"}
+            "http", "link", "mark", "meet", "oom", "sh", "sleep", "stubborn", "tcp", "tell", "true", "write"}
 
 
 def require_real_containers(cluster: Cluster, what: str, pods: Iterable[Object] = ()) -> None:
