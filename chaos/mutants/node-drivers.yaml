@@ -59,3 +59,10 @@
   in: reference/kubelet/devices/slice_wiper.cc
   function: SliceWiper::OnGone
   insert: return;
+
+- name: kubelet-misnames-the-plugin-registry
+  breaks: the kubelet does not create the directory in which drivers register
+  by: [storage/driver/volume-comes-and-goes-with-its-claim, pods/devices/go-with-their-driver]
+  in: reference/kubelet/plugins/plugin_registry.cc
+  replace: 'MakeDirectories(root_ + name)'
+  with: 'MakeDirectories(root_ + name + "s")'

@@ -21,12 +21,14 @@ constexpr Duration kPluginAnswer = 10s;
 
 }  // namespace
 
-PluginRegistry::PluginRegistry(runtime::Env& env, std::string root) : env_(env), root_(std::move(root)), timer_(env) {}
+PluginRegistry::PluginRegistry(runtime::Env& env, std::string root) : env_(env), root_(std::move(root)), timer_(env) {
+  if (root_.empty()) return;
+  // The pods of drivers mount these as hostPath volumes that must exist.
+  for (const char* name : {"/plugins_registry", "/plugins"}) (void)env_.disk().MakeDirectories(root_ + name);
+}
 
 void PluginRegistry::Start() {
-  if (root_.empty()) return;
-  (void)env_.disk().MakeDirectories(root_ + "/plugins_registry");
-  Look();
+  if (!root_.empty()) Look();
 }
 
 void PluginRegistry::Look() {
