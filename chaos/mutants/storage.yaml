@@ -111,3 +111,50 @@
   in: reference/kubelet/csi/csi_mount.cc
   replace: '!request_.IsPersistent() || !api::CsiDriverView(about_).AttachRequired()'
   with: '!api::CsiDriverView(about_).AttachRequired()'
+
+- name: sub-path-may-leave-its-volume
+  breaks: a subPath that is a link out of its volume is not refused
+  by: [pods/volumes/sub-paths-follow-only-links-inside]
+  in: reference/kubelet/volumes/sub_path.cc
+  replace: walk.volume = walk.at;
+
+- name: sub-path-follows-no-links
+  breaks: a subPath that is a link inside its volume is refused
+  by: [pods/volumes/sub-paths-follow-only-links-inside]
+  in: reference/kubelet/volumes/sub_path.cc
+  replace: '++links > kMostSubPathLinks'
+  with: '++links > 0'
+
+- name: kubelet-ignores-volume-affinity
+  breaks: a volume is mounted on a node that its node affinity excludes
+  by: [storage/volume/is-not-mounted-on-another-node]
+  in: reference/kubelet/runner/pod_volumes.cc
+  replace: '!is_set_up_ && !sources.claims.empty()'
+  with: 'false'
+
+- name: local-volume-ignores-fs-group
+  breaks: a local volume does not get the fsGroup of its pod
+  by: [storage/volume/local-gets-the-group-of-its-first-writer]
+  in: reference/kubelet/volumes/volume_places.cc
+  replace: 'local && !place.device && !place.read_only'
+  with: 'false'
+
+- name: read-only-local-volume-gets-fs-group
+  breaks: a pod changes the group of a local volume that it mounts read-only
+  by: [storage/volume/local-gets-the-group-of-its-first-writer]
+  in: reference/kubelet/volumes/volume_places.cc
+  replace: '&& !place.read_only'
+
+- name: host-path-gets-fs-group
+  breaks: the fsGroup of a pod changes the files of a hostPath volume
+  by: [storage/volume/local-gets-the-group-of-its-first-writer]
+  in: reference/kubelet/runner/pod_volumes.cc
+  replace: 'place.kind != VolumePlace::Kind::kHost'
+  with: 'true'
+
+- name: second-pod-takes-a-local-volume
+  breaks: a second pod changes the group of a local volume that is in use
+  by: [storage/volume/local-gets-the-group-of-its-first-writer]
+  in: reference/kubelet/volumes/volume_places.cc
+  replace: 'api::ClaimOf(other, each) == claim'
+  with: 'claim.empty()'

@@ -42,6 +42,7 @@ class NodePods : private PodOwner {
   void Start(const api::Value& pod, const std::optional<Refusal>& refusal);
   std::vector<api::Value> OtherPods(const std::string& uid) const override;
   std::string UidInApi(const api::Value& pod) const override;
+  api::Value Node() const override { return node_.Node(); }
   void OnImagePulled() override { node_.OnImagesChanged(); }
   void OnEnded(std::string uid) override;
   void ReportStaticPod();

@@ -86,7 +86,7 @@ TEST_F(CriContainers, APartOfAVolumeIsMountedByItself) {
   EXPECT_NE(access(place.c_str(), F_OK), 0) << "the runtime has a mount of its own by now";
   ASSERT_EQ(symlink("/etc", (folder_ / "node/volumes/u1/data/out").c_str()), 0);
   config.mounts[0].sub_path = "out";
-  EXPECT_THAT(Run(config).status().message(), testing::StartsWith("subPath \"out\": "));
+  EXPECT_THAT(Run(config).status().message(), testing::StartsWith("failed to prepare subPath"));
 }
 
 TEST_F(CriContainers, SayWhyTheyDoNotStart) {

@@ -7,6 +7,8 @@
 #include "reference/base/strings.h"
 #include "reference/containers/cri/runtime.pb.h"
 #include "reference/containers/kernel/files.h"
+#include "reference/containers/volumes/volume_folders.h"
+#include "reference/kubelet/volumes/sub_path.h"
 
 namespace kp::containers {
 
@@ -44,7 +46,9 @@ Status AddMounts(const kubelet::ContainerConfig& config, const std::string& pod_
     }
     added.set_host_path(files.PathOf(pod_uid, mount.volume, mount.place));
     if (!mount.sub_path.empty()) {
-      auto part = files.MountPart(added.host_path(), mount.sub_path);
+      const auto sub_path = kubelet::ResolveSubPath(mount, added.host_path(), config.name, LinkTargetAt);
+      if (!sub_path.ok()) return sub_path.status();
+      auto part = files.MountPart(added.host_path(), *sub_path);
       if (!part.ok())
         return {part.status().code(), "subPath " + Quote(mount.sub_path) + ": " + part.status().message()};
       added.set_host_path((*part)->path());

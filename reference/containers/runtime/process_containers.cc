@@ -9,6 +9,7 @@
 #include "reference/containers/runtime/log_links.h"
 #include "reference/containers/runtime/pod_spec.h"
 #include "reference/kubelet/pods/sandbox_config.h"
+#include "reference/kubelet/volumes/sub_path.h"
 
 namespace kp::containers {
 namespace {
@@ -61,8 +62,17 @@ Result<ContainerSpec> ProcessContainers::Describe(kubelet::ContainerConfig confi
   if (pod == nullptr) return Status(Code::kNotFound, "sandbox is gone");
   const auto image = parts_.images.Use(config.image);
   if (!image.ok()) return image.status();
-  for (kubelet::Mount& mount : config.mounts)
+  for (kubelet::Mount& mount : config.mounts) {
     mount.place.path = parts_.volumes.PathOf(pod->uid, mount.volume, mount.place);
+    if (mount.sub_path.empty()) continue;
+    // A volume in memory exists only below the supervisor's root.
+    std::string root = parts_.pods.SeenFromOutside(pod->uid, mount.place.path);
+    root.resize(root.size() - mount.place.path.size());
+    const auto sub_path = kubelet::ResolveSubPath(mount, mount.place.path, config.name,
+                                                  [&](const std::string& path) { return LinkTargetAt(root + path); });
+    if (!sub_path.ok()) return sub_path.status();
+    mount.sub_path = *sub_path;
+  }
   auto spec = SpecOf(config, *image, pod->hostname);
   if (!spec.ok()) return spec;
   spec->id = HexEncode(random_.Bytes(32));

@@ -99,15 +99,15 @@ std::string VolumeFolders::PathOf(const std::string& pod_uid, const std::string&
 Status VolumeFolders::SetUp(const std::string& path, const VolumePlace& place) const {
   switch (place.kind) {
     case Kind::kMemory: return Status::Ok();
-    case Kind::kHost: return CheckHostPath(path, place.type);
     case Kind::kImage: return Status::Ok();  // whoever has the image fills it
     case Kind::kDriver: return {Code::kFailedPrecondition, "no storage driver has mounted it"};
     case Kind::kMounted:
       if (place.group) GiveToGroup(path, static_cast<gid_t>(*place.group), place.unless_given);
       return Status::Ok();
+    case Kind::kHost:
     case Kind::kPod:
     case Kind::kKept: {
-      const Status made = MakeOpenFolder(path);
+      const Status made = place.kind == Kind::kHost ? CheckHostPath(path, place.type) : MakeOpenFolder(path);
       if (made.ok() && place.group) GiveToGroup(path, static_cast<gid_t>(*place.group), place.unless_given);
       return made;
     }
@@ -131,6 +131,12 @@ Result<std::string> ReadInVolume(const std::string& folder, const std::string& p
   if (!file || fstat(file.get(), &found) != 0 || !S_ISREG(found.st_mode)) return Status(Code::kNotFound, path);
   if (found.st_size > kLargestText) return Status(Code::kResourceExhausted, path + " is too large");
   return ReadFile("/proc/self/fd/" + std::to_string(file.get()));
+}
+
+std::optional<std::string> LinkTargetAt(const std::string& path) {
+  std::error_code error;
+  const std::string target = std::filesystem::read_symlink(path, error);
+  return !error || error == std::errc::invalid_argument ? std::optional(target) : std::nullopt;
 }
 
 // Source: kubernetes pkg/volume/util/fs/fs.go, Info.

@@ -4,6 +4,7 @@
 // the pod has ended, whatever became of the kubelet.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "reference/kubelet/runtime.h"
@@ -26,6 +27,9 @@ class VolumeFolders {
 
 // A file as the volume's pods see it: their links lead nowhere else.
 Result<std::string> ReadInVolume(const std::string& folder, const std::string& path);
+
+// A kubelet::LinkReader for the machine's files.
+std::optional<std::string> LinkTargetAt(const std::string& path);
 
 // In the file system that `folder` is in.
 Result<kubelet::VolumeUse> RoomIn(const std::string& folder);

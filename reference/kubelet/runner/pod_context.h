@@ -18,6 +18,7 @@ class PodOwner {
   virtual std::vector<api::Value> OtherPods(const std::string& uid) const = 0;
   // Of the API object that has the pod's status: its own, or the mirror of a static pod. "": there is none yet.
   virtual std::string UidInApi(const api::Value& pod) const = 0;
+  virtual api::Value Node() const = 0;
   virtual void OnImagePulled() = 0;
   // The pod has ended and its object is gone. Destroys its runner.
   virtual void OnEnded(std::string uid) = 0;

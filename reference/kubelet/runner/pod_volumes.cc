@@ -58,7 +58,11 @@ void PodVolumes::MountByDrivers(const PodSources& read, const std::function<void
   const Value pod = pod_.worker.pod();
   std::vector<Value> volumes;
   for (const Value& volume : pod_.worker.view().Volumes()) {
-    const auto place = IsNeeded(volume) ? PlaceOf(pod, volume, sources) : VolumePlace();
+    if (!IsNeeded(volume)) continue;
+    if (!is_set_up_ && !sources.claims.empty()) {
+      if (Status here = CheckNodeAffinity(pod, volume, sources, pod_.owner.Node()); !here.ok()) return then(here);
+    }
+    const auto place = PlaceOf(pod, volume, sources);
     if (place.ok() && place->kind == VolumePlace::Kind::kDriver) volumes.push_back(volume);
   }
   if (volumes.empty()) return then(sources);
@@ -86,18 +90,27 @@ Status PodVolumes::SetUp(const PodSources& sources) {
     const std::string name = volume["name"].str();
     auto place = PlaceOf(pod, volume, sources);
     Status status = place.status();
-    if (status.ok() && place->kind != VolumePlace::Kind::kMounted) place->group = GroupOfVolumes(pod);
-    // Once: containers that run already may have changed what they have.
-    if (status.ok() && grouped_) place->group.reset();
+    if (status.ok()) place->group = GroupFor(volume, *place);
     if (status.ok()) place->unless_given = TrustsFolders(pod);
     if (status.ok()) status = CheckUse(pod, volume, *place);
     if (status.ok()) status = pod_.kubelet.runtime.volumes().SetUpVolume(pod_.uid, name, *place);
     if (status.ok()) status = WriteFiles(volume, sources);
     if (!status.ok()) return SetUpFailed(name, status);
   }
-  grouped_ = true;
+  is_set_up_ = true;
   KeepFresh(sources);
   return Status::Ok();
+}
+
+std::optional<int64_t> PodVolumes::GroupFor(const Value& volume, const VolumePlace& place) const {
+  // Containers that already run may have changed their files.
+  if (is_set_up_) return std::nullopt;
+  const Value& pod = pod_.worker.pod();
+  if (place.kind == VolumePlace::Kind::kMounted) return place.group;
+  if (place.kind != VolumePlace::Kind::kHost) return GroupOfVolumes(pod);
+  // A local volume keeps the group of its first pod. Source: kubernetes pkg/volume/local/local.go, SetUpAt.
+  if (place.group && IsClaimInUse(pod, volume, pod_.owner.OtherPods(pod_.uid))) return std::nullopt;
+  return place.group;
 }
 
 Status PodVolumes::WriteFiles(const Value& volume, const PodSources& sources) {
@@ -183,7 +196,7 @@ void PodVolumes::OnSources(const Result<PodSources>& read) {
 }
 
 void PodVolumes::Resume() {
-  grouped_ = true;
+  is_set_up_ = true;
   BeginCertificates();
   IsStatic(pod_.worker.pod()) ? KeepFresh(PodSources()) : Refresh();
 }

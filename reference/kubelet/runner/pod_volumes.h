@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 
 #include "reference/kubelet/runner/pod_certificates.h"
@@ -44,6 +45,7 @@ class PodVolumes {
   // Immutable objects stay as the pod found them, though others may have their names now.
   // Source: kubernetes pkg/kubelet/util/manager/watch_based_manager.go.
   PodSources WithKnown(PodSources sources);
+  std::optional<int64_t> GroupFor(const api::Value& volume, const VolumePlace& place) const;
   Status WriteFiles(const api::Value& volume, const PodSources& sources);
   void KeepFresh(const PodSources& sources);
   void BeginCertificates();
@@ -56,7 +58,7 @@ class PodVolumes {
   api::Value immutable_config_maps_;  // an object, by name
   api::Value immutable_secrets_;
   std::vector<MeteredVolume> metered_;
-  bool grouped_ = false;  // they have been given to the pod's fsGroup
+  bool is_set_up_ = false;
   Reading reading_ = Reading::kIdle;
   runtime::Timer rotate_;                          // tokens get old
   std::unique_ptr<PodCertificates> certificates_;  // null: the pod has none, or nothing has been set up yet

@@ -28,7 +28,7 @@ struct VolumePlace {
   std::string type;  // what must be at the path (core/v1 HostPathVolumeSource)
   bool read_only = false;
   bool device = false;                // a raw one, without files
-  std::optional<int64_t> group = {};  // may use what is there; nothing: as it is. Not of kHost
+  std::optional<int64_t> group = {};  // may use what is there; nothing: as it is
   bool unless_given = false;          // only the volume's own folder says whether the group has it all already
 };
 

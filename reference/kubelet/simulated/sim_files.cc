@@ -6,6 +6,8 @@
 namespace kp::kubelet {
 namespace {
 
+constexpr unsigned kLinkMode = 0120777;
+
 // What lies below `folder`, in a container that is ordered by paths.
 template <typename Paths>
 auto Below(Paths& paths, const std::string& prefix, const auto& path_of) {
@@ -48,6 +50,23 @@ bool SimFiles::MayRead(const std::string& path, const Security& who) const {
   if ((about.mode & kReadableByAll) != 0 || who.user.value_or(0) == 0) return true;
   return (about.mode & kReadableByGroup) != 0 && about.group &&
          std::ranges::find(who.groups, *about.group) != who.groups.end();
+}
+
+void SimFiles::Link(const std::string& path, std::string target) {
+  Write(path, VolumeFile{.content = std::move(target), .mode = kLinkMode});
+}
+
+std::optional<std::string> SimFiles::LinkTargetAt(const std::string& path) const {
+  if (!HasFile(path) && !HasFolder(path)) return std::nullopt;
+  return About(path).mode == kLinkMode ? *Read(path) : "";
+}
+
+void SimFiles::GiveToGroup(const std::string& folder, int64_t group) {
+  const auto files = Below(files_, folder + "/", [](const auto& file) -> const std::string& { return file.first; });
+  for (auto file = files.first; file != files.second; ++file) {
+    file->second.group = group;
+    file->second.mode |= 0660U;
+  }
 }
 
 void SimFiles::Remove(const std::string& folder) {

@@ -42,6 +42,10 @@ class SimFiles {
   // Mode and owners, as WriteVolume got them or as programs create files. Without the content.
   VolumeFile About(const std::string& path) const;
   bool MayRead(const std::string& path, const Security& who) const;
+  // Only the check of a subPath follows links.
+  void Link(const std::string& path, std::string target);
+  std::optional<std::string> LinkTargetAt(const std::string& path) const;  // a LinkReader
+  void GiveToGroup(const std::string& folder, int64_t group);
   void Remove(const std::string& folder);
   int64_t BytesIn(const std::string& folder) const;
 

@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "reference/base/strings.h"
+#include "reference/kubelet/volumes/sub_path.h"
 
 namespace kp::kubelet {
 namespace {
@@ -72,6 +73,16 @@ class Files {
     return true;
   }
 
+  bool Link(const std::string& target, const std::string& path) {
+    for (const Mount& mount : config_.mounts) {
+      const auto at = Translate(mount, path);
+      if (!at) continue;
+      if (!mount.read_only) files_.Link(*at, target);
+      return !mount.read_only;
+    }
+    return !config_.security.read_only_root;
+  }
+
  private:
   std::optional<std::string> Translate(const Mount& mount, std::string_view path) const {
     const std::string source =
@@ -129,12 +140,15 @@ int Repetitions(const ContainerConfig& config) {
 std::string AskedHost(const ContainerConfig& config) {
   Words words = WordsOf(config);
   if (words.size() == 5 && words[1] == "repeat") words.erase(words.begin() + 1, words.begin() + 3);
+  if (words.size() == 4 && words[0] == "tell" && words[1] == "send") {
+    return std::string(kDatagram) + words[2] + " " + words[3];
+  }
   if (words.size() != 3 || words[0] != "tell") return "";
   return words[1] == "get" ? words[2] : words[1] == "send" ? std::string(kDatagram) + words[2] : "";
 }
 
 bool UsesFiles(const ContainerConfig& config) {
-  constexpr std::string_view kPrograms[] = {"tell", "await", "write", "hold", "changed", "mark"};
+  constexpr std::string_view kPrograms[] = {"tell", "await", "write", "hold", "changed", "mark", "link"};
   const Words words = WordsOf(config);
   return !words.empty() && std::ranges::find(kPrograms, words[0]) != std::end(kPrograms);
 }
@@ -180,6 +194,16 @@ std::string SimPathOf(const std::string& pod_uid, const std::string& volume, con
   return "/pods/" + pod_uid + "/" + volume;
 }
 
+Status CheckSimSubPaths(const ContainerConfig& config, const std::string& pod_uid, const SimFiles& disk) {
+  for (const Mount& mount : config.mounts) {
+    if (mount.sub_path.empty()) continue;
+    const auto resolved = ResolveSubPath(mount, SimPathOf(pod_uid, mount.volume, mount.place), config.name,
+                                         [&disk](const std::string& path) { return disk.LinkTargetAt(path); });
+    if (!resolved.ok()) return resolved.status();
+  }
+  return Status::Ok();
+}
+
 // No volume has such a name.
 std::string SimLayerOf(const std::string& pod_uid, const std::string& container) {
   return SimPathOf(pod_uid, "layer." + container, {});
@@ -195,6 +219,7 @@ std::optional<SimOutcome> RunSimProgram(const ContainerConfig& config, const std
   if (words[0] == "write" && (words.size() == 3 || words.size() == 4)) {
     return SimOutcome{files.Write(words[1], words[2], words.size() == 4 ? words[3] : "644") ? 0 : 1, ""};
   }
+  if (words[0] == "link" && words.size() == 3) return SimOutcome{files.Link(words[1], words[2]) ? 0 : 1, ""};
   if (words[0] == "hold" && words.size() == 3) files.Write(words[1], words[2]);
   if (words[0] == "changed") {
     const std::string* text = files.Read(words[1]);

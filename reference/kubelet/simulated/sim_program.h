@@ -3,6 +3,8 @@
 //   tell env NAME... | tell cat PATH...   what the command prints becomes the container's last words
 //   tell get HOST:PORT                    the same, of a page
 //   tell send HOST:PORT                   the same, of what answers a datagram
+//   tell send HOST:PORT NAME              sends datagrams from one port until the pod NAME answers
+//   link TARGET PATH                      makes a symbolic link
 //   write PATH TEXT                       makes a file
 //   hold PATH TEXT                        the same, and goes on: the file is there as long as it runs
 //   mark PATH                             fails, but for the second time: the first leaves the file there
@@ -27,7 +29,7 @@ struct SimOutcome {
   std::string words;  // its last ones
 };
 
-// "10.96.0.10:80" of `tell get`, "udp://10.96.0.10:80" of `tell send`; "" for other commands.
+// "10.96.0.10:80" of `tell get`, "udp://10.96.0.10:80" of `tell send`, followed by any " NAME"; "" for other commands.
 inline constexpr std::string_view kDatagram = "udp://";
 std::string AskedHost(const ContainerConfig& config);
 // N of `tell repeat N get ...`, otherwise 1.
@@ -47,6 +49,7 @@ ProbeResult AskSimPage(std::string_view target);
 
 // Where a volume lies on a simulated node.
 std::string SimPathOf(const std::string& pod_uid, const std::string& volume, const VolumePlace& place);
+Status CheckSimSubPaths(const ContainerConfig& config, const std::string& pod_uid, const SimFiles& disk);
 
 // What a container has written outside of its volumes. Nobody reads it, but it takes room.
 std::string SimLayerOf(const std::string& pod_uid, const std::string& container);

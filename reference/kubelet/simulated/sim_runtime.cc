@@ -117,6 +117,7 @@ void SimRuntime::SetPodCidr(const std::string& cidr) {
 Status SimRuntime::SetUpVolume(const std::string& pod_uid, const std::string& volume, const VolumePlace& place) {
   const std::string path = SimPathOf(pod_uid, volume, place);
   if (place.kind == VolumePlace::Kind::kImage) files_.Write(path + "/etc/passwd", kPasswords);
+  if (place.kind == VolumePlace::Kind::kHost && place.group) files_.GiveToGroup(path, *place.group);
   const std::string& type = place.type;
   if (type == "BlockDevice" && path.starts_with("/dev/")) return Status::Ok();  // it has as many as are asked for
   const bool creates = type.empty() || type.ends_with("OrCreate");
@@ -311,6 +312,7 @@ void SimRuntime::StartContainer(const ContainerConfig& config, Completion<Result
   env_.After(plan.start.value_or(kStartTime), alive_.Wrap([this, config, plan, done = std::move(done)] {
     auto sandbox = sandboxes_.find(config.sandbox_id);
     if (sandbox == sandboxes_.end()) return done(Status(Code::kNotFound, "sandbox is gone"));
+    if (Status inside = CheckSimSubPaths(config, sandbox->second.uid, files_); !inside.ok()) return done(inside);
     std::string id = HexEncode(random_.Bytes(32));
     Container& container = containers_[id];
     container.sandbox_id = config.sandbox_id;

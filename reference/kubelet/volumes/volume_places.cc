@@ -5,6 +5,7 @@
 #include "reference/api/policy/quota_use.h"
 #include "reference/api/policy/volume_claim.h"
 #include "reference/api/quantity.h"
+#include "reference/api/selectors/node_selector.h"
 #include "reference/api/views/pod.h"
 #include "reference/api/views/storage.h"
 #include "reference/api/views/volume.h"
@@ -79,6 +80,7 @@ Result<VolumePlace> PlaceOfClaim(const Value& pod, const Value& pod_volume, cons
     place.kind = Kind::kHost;
     place.path = spec[local ? "local" : "hostPath"]["path"].str();
     place.type = place.device ? "BlockDevice" : local ? "Directory" : spec["hostPath"]["type"].str();
+    if (local && !place.device && !place.read_only) place.group = GroupOfVolumes(pod);
     return place;
   }
   if (volume.CsiDriver() == client::kLocalStorage && !place.device) {
@@ -166,6 +168,27 @@ Status CheckUse(const Value& pod, const Value& volume, const VolumePlace& place)
   if (!IsUsed(pod, volume, wrong)) return Status::Ok();
   return {Code::kFailedPrecondition, "volume " + volume["name"].str() + " has volumeMode " +
                                          (place.device ? "Block" : "Filesystem") + ", but is specified in " + wrong};
+}
+
+Status CheckNodeAffinity(const Value& pod, const Value& volume, const PodSources& sources, const Value& node) {
+  const auto found = sources.claims.find(api::ClaimOf(pod, volume));
+  if (found == sources.claims.end()) return Status::Ok();
+  const PersistentVolumeView bound(found->second.volume);
+  if (bound.RequiredNodes().is_null() || api::MatchesNodeSelector(bound.RequiredNodes(), node)) return Status::Ok();
+  return {Code::kFailedPrecondition, "MountVolume.NodeAffinity check failed for volume " + Quote(bound.Name()) +
+                                         " : no matching NodeSelectorTerms"};
+}
+
+bool IsClaimInUse(const Value& pod, const Value& volume, const std::vector<Value>& others) {
+  const std::string claim = api::ClaimOf(pod, volume);
+  for (const Value& other : others) {
+    const PodView view(other);
+    if (view.Namespace() != PodView(pod).Namespace() || view.Phase() != "Running") continue;
+    for (const Value& each : view.Volumes()) {
+      if (api::ClaimOf(other, each) == claim && IsMounted(other, each)) return true;
+    }
+  }
+  return false;
 }
 
 bool ShowsOtherFields(const Value& old, const Value& pod) {

@@ -27,6 +27,11 @@ Status WrongHostPath(const std::string& path, std::string_view type);
 bool IsMounted(const api::Value& pod, const api::Value& volume);
 // No container may take files for a device, or the other way round.
 Status CheckUse(const api::Value& pod, const api::Value& volume, const VolumePlace& place);
+// A pod that names its node has bypassed the scheduler's check of a PersistentVolume's node affinity.
+Status CheckNodeAffinity(const api::Value& pod, const api::Value& volume, const PodSources& sources,
+                         const api::Value& node);
+// Whether a running pod among `others` mounts the claim of this volume.
+bool IsClaimInUse(const api::Value& pod, const api::Value& volume, const std::vector<api::Value>& others);
 
 // Files that are made from the pod's own fields would look different.
 bool ShowsOtherFields(const api::Value& old, const api::Value& pod);
