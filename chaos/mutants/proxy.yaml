@@ -78,3 +78,41 @@
   by: [services/traffic/follows-changes-while-its-node-was-away]
   in: reference/proxy/proxy.cc
   replace: if (whole_) return backend_->Replace(book_.All(), std::move(done));
+
+- name: proxy-keeps-stale-udp-flows
+  breaks: a UDP flow stays with an endpoint that its Service has lost
+  by: [services/traffic/udp-flows-follow-the-endpoints]
+  in: reference/proxy/udp_flows.cc
+  replace: 'entry.after ? AllOf(*entry.after)'
+  with: 'entry.before ? AllOf(*entry.before)'
+
+- name: proxy-clears-udp-flows-only-without-endpoints
+  breaks: UDP flows are cleared only when a Service loses its last endpoint
+  by: [services/traffic/udp-flows-follow-the-endpoints]
+  in: reference/proxy/udp_flows.cc
+  replace: 'std::ranges::find(endpoints->second, destination) == endpoints->second.end()'
+  with: 'endpoints->second.empty()'
+
+- name: proxy-uses-headless-slices
+  breaks: an EndpointSlice with the headless label gets traffic
+  by: [services/traffic/labels-turn-the-proxy-off]
+  in: reference/proxy/rules.cc
+  replace: 'if (slice.Labels().Has(kHeadlessLabel)) continue;'
+
+- name: proxy-serves-services-of-other-proxies
+  breaks: a Service that names another proxy gets traffic
+  by: [services/traffic/labels-turn-the-proxy-off]
+  in: reference/proxy/rules.cc
+  replace: '|| service.Labels().Has(kOtherProxy)'
+
+- name: proxy-health-ignores-the-autoscaler
+  breaks: a node that is about to be deleted still reports that it takes traffic
+  by: [services/load-balancer/proxy-health-drains-a-node]
+  in: reference/proxy/status_ports.cc
+  replace: '&& !is_drained'
+
+- name: proxy-liveness-follows-the-node
+  breaks: the proxy of a node that is about to be deleted fails its liveness check
+  by: [services/load-balancer/proxy-health-drains-a-node]
+  in: reference/proxy/status_ports.cc
+  replace: 'path == "/livez" ||'

@@ -67,6 +67,7 @@ void Proxy::OnSlice(const Value& old, const Value& now) {
 
 // Its zone says which endpoints are near, its range of addresses which clients are its pods.
 void Proxy::OnOwnNode(const Value& node) {
+  if (status_) status_->OnNode(node);
   if (node.is_null() || Described(node_, node) == node_) return;
   node_ = Described(node_, node);
   for (const auto& [key, service] : services_.objects()) changed_.insert(key);
@@ -121,6 +122,7 @@ void Proxy::OnDone(const Status& status) {
   busy_ = false;
   whole_ = !status.ok();
   if (health_) health_->OnRulesSet(status);
+  if (status_) status_->OnRulesSet(status);
   if (status.ok()) return Wake("");
   env_.Log(runtime::Severity::kError, "proxy", status.message());
   retry_.Start(kRetry, [this] { Wake(""); });

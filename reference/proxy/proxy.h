@@ -10,6 +10,7 @@
 #include "reference/client/informer.h"
 #include "reference/proxy/backend.h"
 #include "reference/proxy/health_ports.h"
+#include "reference/proxy/status_ports.h"
 #include "reference/proxy/sync_stats.h"
 
 namespace kp::proxy {
@@ -21,6 +22,10 @@ class Proxy {
 
   // Before the first turn of the loop. Without this call, health check node ports stay closed.
   void ServeHealthChecks(HealthPorts::Listen listen) { health_.emplace(env_, node_.name, std::move(listen)); }
+  // The same for the ports of StatusPorts.
+  void ServeStatus(std::string mode, HealthPorts::Listen listen) {
+    status_.emplace(env_, stats_, std::move(mode), std::move(listen));
+  }
   Status RenewCertificate(const transport::TlsOptions& tls);
   void WriteMetrics(metrics::Page& page) const { stats_.Write(page); }
 
@@ -49,6 +54,7 @@ class Proxy {
   bool busy_ = false;
   bool posted_ = false;
   SyncStats stats_;
+  std::optional<StatusPorts> status_;
   runtime::Timer retry_;
   Alive alive_;
 };

@@ -16,6 +16,7 @@ using api::Value;
 namespace {
 
 constexpr std::string_view kOtherProxy = "service.kubernetes.io/service-proxy-name";
+constexpr std::string_view kHeadlessLabel = "service.kubernetes.io/headless";
 
 // Of one port of a Service, as this node sees them.
 struct Candidates {
@@ -44,6 +45,7 @@ Candidates FindEndpoints(const Value& service_port, const std::vector<Value>& sl
   for (const Value& object : slices) {
     const api::EndpointSliceView slice(object);
     if (slice.AddressType() != api::NameOf(family)) continue;
+    if (slice.Labels().Has(kHeadlessLabel)) continue;
     for (const api::EndpointPortView port : slice.Ports()) {
       if (port.Name() != api::ServicePortView(service_port).Name()) continue;
       if (ProtocolOf(port.value()) != ProtocolOf(service_port)) continue;

@@ -5,7 +5,6 @@
 #include <linux/netfilter/nfnetlink_conntrack.h>
 #include <sys/socket.h>
 
-#include <algorithm>
 #include <string_view>
 #include <vector>
 
@@ -100,10 +99,9 @@ class ForgettingBackend : public Backend {
       const std::string_view original = PartOf(connection, CTA_TUPLE_ORIG);
       const Tuple sent = TupleOf(original);
       const Frontend frontend{sent.destination.address, Protocol::kUdp, sent.destination.port};
-      const auto endpoints = served.find(frontend);
-      if (sent.protocol != static_cast<int>(Protocol::kUdp) || endpoints == served.end()) return;
+      if (sent.protocol != static_cast<int>(Protocol::kUdp)) return;
       const Endpoint answers = TupleOf(PartOf(connection, CTA_TUPLE_REPLY)).source;
-      if (std::ranges::find(endpoints->second, answers) == endpoints->second.end()) found.emplace_back(original);
+      if (IsStaleFlow(served, frontend, answers)) found.emplace_back(original);
     });
     if (!listed.ok()) return listed;
     return found;
@@ -114,29 +112,14 @@ class ForgettingBackend : public Backend {
   Alive alive_;
 };
 
-std::vector<Endpoint> AllOf(const Target& target) {
-  std::vector<Endpoint> all = target.endpoints;
-  all.insert(all.end(), target.cluster_endpoints.begin(), target.cluster_endpoints.end());
-  return all;
-}
-
 }  // namespace
 
-Served DatagramsOf(const Difference& difference) {
-  Served served;
-  for (const auto& [frontend, entry] : difference.targets) {
-    if (frontend.protocol != Protocol::kUdp) continue;
-    served[frontend] = entry.after ? AllOf(*entry.after) : std::vector<Endpoint>();
-  }
-  return served;
-}
-
-Served DatagramsOf(const Rules& rules) {
-  Served served;
-  for (const auto& [frontend, target] : rules.targets) {
-    if (frontend.protocol == Protocol::kUdp) served[frontend] = AllOf(target);
-  }
-  return served;
+Status SetTcpTimeouts(const std::string& network) {
+  const NetworkVisit visit(network);
+  const std::string prefix = "/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_";
+  Status status = visit.status();
+  if (status.ok()) status = containers::WriteSetting(prefix + "close_wait", "3600");
+  return status.ok() ? containers::WriteSetting(prefix + "established", "86400") : status;
 }
 
 std::unique_ptr<Backend> ForgetFlows(std::unique_ptr<Backend> backend, const std::string& network) {

@@ -4,18 +4,17 @@
 // help: its connections end.
 #pragma once
 
-#include <map>
+#include <memory>
 #include <string>
-#include <vector>
 
 #include "reference/proxy/backend.h"
+#include "reference/proxy/udp_flows.h"
 
 namespace kp::proxy {
 
-// Who serves datagrams at these frontends.
-using Served = std::map<Frontend, std::vector<Endpoint>>;
-Served DatagramsOf(const Difference& difference);
-Served DatagramsOf(const Rules& rules);
+// Sets kube-proxy's timeouts in a network namespace. The kernel's own would end a half-closed connection after a
+// minute.
+Status SetTcpTimeouts(const std::string& network);
 
 // Does what `backend` does, and then makes the kernel forget flows that lead elsewhere: to endpoints that have gone,
 // also while no proxy ran, and past the Service where they are older than it. Its rules are all of one family.

@@ -68,11 +68,6 @@ Status TryIptables() {
   });
 }
 
-std::string BestMode(runtime::Env& env) {
-  if (TryNftables(&env).ok()) return "nftables";
-  return TryIptables().ok() ? "iptables" : "userspace";
-}
-
 Status TryIpvs(const std::string& scheduler) {
   return InNewNetwork([&scheduler](const std::string& network) {
     auto ipvs = IpvsSocket::Open(network);
@@ -167,6 +162,11 @@ class Successor : public Backend {
 };
 
 }  // namespace
+
+std::string BestMode(runtime::Env& env) {
+  if (TryNftables(&env).ok()) return "nftables";
+  return TryIptables().ok() ? "iptables" : "userspace";
+}
 
 Result<std::unique_ptr<Backend>> MakeBackend(runtime::Env& env, const std::string& mode, const std::string& network,
                                              const std::string& ipvs_scheduler, const std::set<IpFamily>& families) {

@@ -14,6 +14,9 @@ namespace kp::proxy {
 // nftables in a network that others run: the rules go with the process, and Node::masquerade_all is wanted.
 inline constexpr char kGuestMode[] = "guest";
 
+// The mode that auto stands for in a network namespace.
+std::string BestMode(runtime::Env& env);
+
 // `mode` is guest, ipvs, or nftables, iptables, userspace, or auto: the first of these three that works here.
 // kUnimplemented says what this host lacks. `network` is the path of the node's network namespace; "" is the caller's.
 // One that is played on the loopback range has a way of its own, which is its `auto`.
