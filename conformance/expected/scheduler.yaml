@@ -75,3 +75,8 @@
   seen: "1.37.3"
   reason: "if all victims are already terminating, asynchronous preemption does not clear the nominations of less important pods"
   link: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/preemption/executor.go
+- id: scheduling/score/equals-are-chosen-by-chance
+  target: "1.35-"
+  seen: "1.37.3 unless the parallel filters finish in another order"
+  reason: "without an extender, a tie goes to the node that passed the filters first, and not to a random one"
+  link: https://github.com/kubernetes/kubernetes/pull/141024
