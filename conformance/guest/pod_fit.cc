@@ -148,7 +148,10 @@ Value Resources(const Value& container, const FitOptions& options) {
 Value Fitted(Value container, const Value& spec, const FitOptions& options) {
   if (!container.is_object() || options.injected.contains(container["name"].str())) return container;
   // Tables of validation rules write one letter where any image will do.
-  if (container["image"].AsString().size() == 1) container = container.With("image", TestImage());
+  if (container["image"].AsString().size() == 1) {
+    // The default for the tag "latest" is Always, and a failing pull makes a preloaded image unusable while it lasts.
+    container = WithMissingMembers(container.With("image", TestImage()), Obj({{"imagePullPolicy", "IfNotPresent"}}));
+  }
   if (!options.left_alone.Has(PodAspect::kSecurity)) {
     container = WithUnlessNull(container, "securityContext", ContainerSecurityContext(container, spec, options));
   }

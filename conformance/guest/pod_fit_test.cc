@@ -36,6 +36,13 @@ TEST(FitPod, ReplacesOnlyAnImageOfOneLetter) {
   EXPECT_EQ(spec["containers"][0]["image"], Value("busybox"));
 }
 
+TEST(FitPod, DoesNotMakeANodePullTheTestImage) {
+  const Value pod = PodWithFields("", "initContainers: [{image: i}, {image: i, imagePullPolicy: Never}]");
+  const Value containers = FitPod(pod, {})["spec"]["initContainers"];
+  EXPECT_EQ(containers[0]["imagePullPolicy"], Value("IfNotPresent"));
+  EXPECT_EQ(containers[1]["imagePullPolicy"], Value("Never"));
+}
+
 TEST(FitPod, AddsOnlyThePatchForAspectsThatAreOmitted) {
   FitOptions options;
   options.omitted.Add(PodAspect::kSecurity);

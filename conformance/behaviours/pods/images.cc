@@ -15,11 +15,19 @@ namespace {
 
 const Value& WaitingOf(const Value& pod KP_BORROWED) { return StatusOf(pod, "c")["state"]["waiting"]; }
 
-// A pod with this policy, on a node that has run its image already.
-void CreateWhereTheImageIs(Context& t, const std::string& policy) {
+// The test image, with the default registry if its name has none.
+std::string QualifiedImage() {
+  const std::string& image = TestImage();
+  const std::string first = image.substr(0, image.find('/'));
+  const bool has_registry = first != image && (first.find_first_of(".:") != std::string::npos || first == "localhost");
+  return has_registry ? image : "docker.io/" + image;
+}
+
+// A pod with this policy, on a node that has run its image already. `image` is a name of the test image.
+void CreateWhereTheImageIs(Context& t, const std::string& policy, const std::string& image) {
   t.MustCreate(kPods, Pod("first"));
   const Value node = AwaitReadyPod(t, "first")["spec"]["nodeName"];
-  const Value container = Pod("p")["spec"]["containers"][0].With("imagePullPolicy", policy);
+  const Value container = Pod("p")["spec"]["containers"][0].With("image", image).With("imagePullPolicy", policy);
   t.MustCreate(kPods, PodOf("p", {container}).With({"spec", "nodeName"}, node));
 }
 
@@ -30,10 +38,8 @@ std::string OtherImage(Context& t) {
   if (tag == std::string::npos) return image + ":latest";
   if (image.substr(tag) == ":latest") return image.substr(0, tag);
   if (image.starts_with("docker.io/")) return image.substr(image.find('/') + 1);
-  const std::string first = image.substr(0, image.find('/'));
-  const bool has_registry = first != image && (first.find_first_of(".:") != std::string::npos || first == "localhost");
-  if (has_registry) t.NotApplicable(image + " has no other name");
-  return "docker.io/" + image;
+  if (QualifiedImage() == image) t.NotApplicable(image + " has no other name");
+  return QualifiedImage();
 }
 
 void SetImage(Context& t, const std::string& pod, std::string_view list, std::string_view container) {
@@ -68,7 +74,7 @@ BEHAVIOUR("pods/image/status-says-why-it-is-missing") {
 BEHAVIOUR("pods/image/present-is-not-pulled") {
   NeedOwnPullPolicy(t);
   t.KeepContainersAlive();
-  CreateWhereTheImageIs(t, "IfNotPresent");
+  CreateWhereTheImageIs(t, "IfNotPresent", TestImage());
   const Value pod = AwaitReadyPod(t, "p");
   AwaitEvent(t, pod, "Started");  // the last of them
   t.ExpectEq(EventsAbout(t, pod, "Pulling").size(), size_t{0}, "events of reason Pulling");
@@ -76,7 +82,9 @@ BEHAVIOUR("pods/image/present-is-not-pulled") {
 
 BEHAVIOUR("pods/image/always-is-pulled-again") {
   t.KeepContainersAlive();
-  CreateWhereTheImageIs(t, "Always");
+  // While a kubelet tries to pull a preloaded image, all pods that spell its name in the same way must pull it too.
+  // Source: MustAttemptImagePull in pkg/kubelet/images/pullmanager.
+  CreateWhereTheImageIs(t, "Always", QualifiedImage());
   // Whether it succeeds is not asked: the image may have come to its node in another way.
   AwaitEvent(t, t.MustGet(kPods, "p"), "Pulling");
 }
