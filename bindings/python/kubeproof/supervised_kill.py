@@ -76,6 +76,7 @@ class SupervisedKill(Injection):
     """A supervisor restarts its server when its connection ends, so the fault cannot outlast the test."""
 
     name = "kill"
+    changes_files = False  # if so, the log says how, and the server may refuse to start
 
     def __init__(self, cluster: Cluster, pods: Selection, count: Any, limit: float, random: Random):
         self._cluster, self._namespace = cluster, pods.namespace
@@ -112,6 +113,7 @@ class SupervisedKill(Injection):
         self._expiry.cancel()
         if not self._supervisors:
             raise NoEffect(f"{self.name} did not go as planned: it reached its limit")
+        earlier_logs = {name: self._log(name) for name in self._names if self.changes_files}
         deadline = self._cluster.now + _START_TIME
         for supervisor in self._supervisors:
             with suppress(OSError):
@@ -120,18 +122,22 @@ class SupervisedKill(Injection):
             try:
                 supervisor.hear(max(deadline - self._cluster.now, 0.001))
             except ConnectionError:
-                self._keep_log(name)
+                self._keep_log(name, earlier_logs.get(name, ""))
             except OSError:
                 continue
         self._hang_up()
 
-    def _keep_log(self, pod: str) -> None:
-        """The server has exited. After two more attempts, the kubelet will have deleted the log that says why."""
-        with suppress(Error):
-            log = self._cluster.logs(f"pod/{pod}", namespace=self._namespace)
-            if "kubeproof: starting the server again" not in log:
-                log = self._cluster.logs(f"pod/{pod}", previous=True, namespace=self._namespace)
+    def _keep_log(self, pod: str, earlier: str) -> None:
+        """The server has exited. If its next run has ended too, the kubelet no longer serves the log of this one."""
+        logs = (self._log(pod, previous) for previous in (False, True))
+        if log := next((log for log in logs if "kubeproof: starting the server again" in log), earlier):
             self._cluster._logs_of_exits.setdefault((self._namespace, pod), log)
+
+    def _log(self, pod: str, previous: bool = False) -> str:
+        try:
+            return self._cluster.logs(f"pod/{pod}", previous=previous, namespace=self._namespace)
+        except Error:
+            return ""
 
     def _request(self) -> str:
         return "kill"

@@ -46,6 +46,8 @@ def check_storage_fault(cluster: Cluster, fault: str, pods: Selection, fields: M
 class SupervisedStorageFault(SupervisedKill):
     """Kills servers, and changes their volumes before they start again."""
 
+    changes_files = True
+
     def __init__(self, cluster: Cluster, fault: str, pods: Selection, fields: Mapping[str, Any], count: Any,
                  limit: float, random: Random):
         super().__init__(cluster, pods, count, limit, random)

@@ -6,6 +6,7 @@ from urllib.request import urlopen
 import pytest
 
 import kubeproof as kp
+from kubeproof.supervised_kill import SupervisedKill
 
 pytestmark = pytest.mark.kubeproof(backend="process", nodes=1, members=1)
 needs_root = pytest.mark.skipif(os.geteuid() != 0, reason="not run: agents need root")
@@ -121,6 +122,16 @@ def test_a_sync_that_lies_loses_data_in_a_power_cut(cluster, db):
 def test_a_server_that_rejects_its_files_is_named(cluster, monkeypatch):
     monkeypatch.setattr(kp.runner, "_RECOVERY", 0)
     monkeypatch.setattr(kp.client_loop, "_FINAL_ATTEMPTS", 1)
+    keep_log = SupervisedKill._keep_log
+
+    def has_exited_twice(pod):
+        status = pod["status"]["containerStatuses"][0]
+        return status["restartCount"] and "running" not in status["state"]
+
+    def keep_log_late(*arguments):  # as on a busy machine
+        cluster.wait_for("pod", "strict-0", has_exited_twice)
+        keep_log(*arguments)
+    monkeypatch.setattr(SupervisedKill, "_keep_log", keep_log_late)
     strict = cluster.stateful("busybox", f"[ -e /data/weak ] && exit 1; {SERVER}", name="strict", port=8080,
                               env={"SCRIPT": SCRIPT}, storage=None, storage_faults=True)
 
