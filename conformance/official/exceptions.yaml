@@ -21,7 +21,8 @@ left-out:
   - reason: need an add-on that kubeadm lacks, or the internet
     tests: ['\[Feature:(HPA|NetworkPolicy|NodeProblemDetector|Networking-DNS|Networking-IPv4|Networking-IPv6)\]']
   - reason: need block devices or a security module of the machine
-    tests: ['\[LocalVolumeType: block', '\[Feature:SELinux', AppArmor, HostPathType (Block|Character) Device]
+    tests: ['\[(LocalVolumeType|Volume type): block', loopback local block volume, VolumeSourceXFS,
+            '\[Feature:SELinux', AppArmor]
   - reason: need a cluster that is set up for them
     tests: ['\[Feature:(IPv6DualStack|SCTPConnectivity|NodeLogQuery|DownwardAPIHugePages|RuntimeHandler|Kind)\]',
             '\[Feature:(KubeletCredentialProviders|KubeletInUserNamespace|KubeProxyNFAcct|LocalhostNodePorts)\]',
@@ -29,6 +30,11 @@ left-out:
   - reason: measure performance
     tests: ['\[Feature:(\w+ResourceUsageTracking|Networking-Performance|PerformanceDNS)\]',
             '\[Feature:(ComprehensiveNamespaceDraining|PodGarbageCollector)\]']
+
+# These expressions are searched in the message with which a test skips itself. Any other skip is a failure.
+skip-on-kubeadm:
+  - reason: do not apply to their volume driver
+    tests: ["^Driver \\S+ (doesn't|does not) support"]
 
 fail-on-kubeadm: []
 

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from harness import releases
-from harness.peers import Missing, cache, installed
+from harness.peers import Missing, cache, installed, of_conda_forge
 from kubeproof.debian_packages import Packages, package_named, read_files
 from kubeproof.errors import BuildFailed
 from kubeproof.image_archive import write_archive
@@ -25,10 +25,12 @@ REGISTRY = "official.test"
 # The keys of KUBE_TEST_REPO_LIST.
 REGISTRY_KEYS = ("promoterE2eRegistry", "buildImageRegistry", "gcEtcdRegistry", "gcRegistry", "sigStorageRegistry",
                  "privateRegistry", "cloudProviderGcpRegistry", "dockerLibraryRegistry")
-TOOLS = ("base-files", "base-passwd", "bash", "bind9-dnsutils", "busybox", "coreutils", "curl", "grep", "hostname",
-         "iproute2", "libc-bin", "mawk", "netbase", "netcat-openbsd", "nginx-light", "procps", "sed", "socat", "tar",
-         "util-linux")
+TOOLS = ("base-files", "base-passwd", "bash", "bind9-dnsutils", "busybox", "conntrack", "coreutils", "curl", "grep",
+         "hostname", "iproute2", "libc-bin", "mawk", "netbase", "netcat-openbsd", "nginx-light", "procps", "sed",
+         "socat", "tar", "util-linux", "wget")
 INSTALLERS = ("adduser", "debconf", "dpkg", "init-system-helpers", "lsb-base", "perl", "perl-base", "sysvinit-utils")
+USERS = b"root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/home:/bin/false\n"
+GROUPS = b"root:x:0:\nnobody:x:65534:\n"
 NGINX = """user root; daemon off; pid /tmp/nginx.pid; error_log stderr; events {}
 http { access_log /dev/stdout; server { listen 80; root /usr/share/nginx/html; } }
 """
@@ -77,8 +79,8 @@ class Substitutes:
         layer.add_file("bin/sh", self.compiled("sh").read_bytes(), 0o755)
         for name in sorted(set(applets_of(self.busybox)) - {"sh"}):
             layer.add_link(f"bin/{name}", "busybox")
-        layer.add_file("etc/passwd", b"root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/home:/bin/false\n")
-        layer.add_file("etc/group", b"root:x:0:\nnobody:x:65534:\n")
+        layer.add_file("etc/passwd", USERS)
+        layer.add_file("etc/group", GROUPS)
 
     def add_tools(self, layer: Layer) -> None:
         files = self.packages.of(TOOLS, INSTALLERS)
@@ -99,6 +101,10 @@ class Substitutes:
     def add_agnhost(self, layer: Layer) -> None:
         layer.add_file("agnhost", (self.programs / "agnhost").read_bytes(), 0o755)
         layer.add_link("agnhost-2", "agnhost")
+        layer.add_file("coredns", (of_conda_forge("coredns", "coredns") / "coredns").read_bytes(), 0o755)
+        layer.add_file("etc/passwd", USERS + b"user-defined-in-image:x:1000:1000::/home:/bin/sh\n")
+        layer.add_file("etc/group", GROUPS + b"user-defined-in-image:x:1000:\n"
+                       b"group-defined-in-image:x:50000:user-defined-in-image\n")
         layer.add_folder("uploads", 0o1777)
         with tempfile.TemporaryDirectory() as keys:
             subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=localhost",
@@ -123,6 +129,7 @@ class Substitutes:
         return {
             "agnhost": Image(agnhost, {"Entrypoint": ["/agnhost"], "Cmd": ["pause"]}),
             "busybox": Image([busybox], {"Cmd": ["sh"]}),
+            "distroless-iptables": Image([tools], {"Cmd": ["sh"]}),
             "etcd": Image([self.program(releases.etcd(), "usr/local/bin/etcd")], {"Cmd": ["/usr/local/bin/etcd"]}),
             "glibc-dns-testing": Image([tools], {"Cmd": ["sh"]}),
             "ipc-utils": Image([tools], {"Cmd": ["sh"]}),

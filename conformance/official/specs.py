@@ -1,5 +1,6 @@
 """The official tests: which there are, which are selected, and how they have ended."""
 
+import functools
 import json
 import re
 import subprocess
@@ -20,25 +21,19 @@ class Spec(NamedTuple):
     seconds: float = 0
     message: str = ""
 
-    @property
-    def has_failed(self) -> bool:
-        return self.state not in ("passed", "skipped")
-
 
 class Rule(NamedTuple):
     reason: str
-    tests: list[str]  # regular expressions, which are searched in a test's name
-
-    def covers(self, spec: Spec) -> bool:
-        return any(re.search(pattern, spec.name) for pattern in self.tests)
+    tests: list[str]  # regular expressions, which are searched in a test's name or in the message of its skip
 
 
+@functools.cache
 def rules(section: str) -> list[Rule]:
     return [Rule(**rule) for rule in yaml.safe_load(EXCEPTIONS.read_text(encoding="utf-8"))[section]]
 
 
-def first_reason(among: list[Rule], spec: Spec) -> str:
-    return next((rule.reason for rule in among if rule.covers(spec)), "")
+def first_reason(among: list[Rule], text: str) -> str:
+    return next((rule.reason for rule in among if any(re.search(pattern, text) for pattern in rule.tests)), "")
 
 
 def spec_of(report: dict[str, Any]) -> Spec:

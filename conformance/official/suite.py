@@ -7,27 +7,24 @@ exceptions.yaml, 1 if not, and 77 if the tests cannot run on this machine.
 
 import argparse
 import collections
+import itertools
 import json
 import os
 import re
 import shutil
-import subprocess
 import sys
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from clusters import REPORT, Suite, run_on_bundled, run_on_kubeadm
 from harness import releases
 from harness.doctor import has_real_containers
 from harness.peers import Missing
 from harness.script import argument_parser, not_run
 from images import substitutes
-from lab import KUBEADM, kubeadm_cluster
 from programs import suite_programs
-from specs import Spec, all_specs, first_reason, focus_flags, read_report, rules
-
-CONFINE = Path(__file__).resolve().with_name("confine")
-# The bundled cluster starts with an empty image store. Its arguments are the program, the images and the command.
-IMPORT_AND_RUN = 'for archive in "$1"/*.tar; do "$0" image import "$archive" > /dev/null || exit 3; done; shift; "$@"'
+from specs import Spec, all_specs, first_reason, read_report, rules
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -39,12 +36,15 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--failed-in", metavar="DIR", type=Path, help="run only the tests that failed in that run")
     parser.add_argument("--mutant", metavar="NAME", help="enable this deliberate bug of the bundled cluster")
     parser.add_argument("--jobs", type=int, default=12, help="tests at a time (default: %(default)s)")
+    parser.add_argument("--clusters", type=int, default=1, help="divide the tests among so many bundled clusters")
     parser.add_argument("--list", action="store_true", help="print the selection, and why other tests are left out")
     parser.add_argument("--out", metavar="DIR", type=Path, help="for reports (default: runs/official/TESTS-CLUSTER)")
     parser.add_argument("flags", nargs="*", help="after --: flags for Ginkgo, such as --fail-fast")
     options = parser.parse_args()
-    if options.mutant and options.cluster != "bundled":
-        parser.error("--mutant works only with --cluster bundled")
+    if min(options.jobs, options.clusters) < 1:
+        parser.error("--jobs and --clusters must be at least 1")
+    if (options.mutant or options.clusters > 1) and options.cluster != "bundled":
+        parser.error("--mutant and --clusters work only with --cluster bundled")
     for pattern in options.focus, options.skip or "":
         try:
             re.compile(pattern)
@@ -62,7 +62,7 @@ def select(specs: list[Spec], options: argparse.Namespace) -> list[Spec]:
               and re.search(options.focus, spec.name) and not (options.skip and re.search(options.skip, spec.name))]
     if options.tests == "others":
         left_out = rules("left-out")
-        reasons = {spec: first_reason(left_out, spec) for spec in chosen}
+        reasons = {spec: first_reason(left_out, spec.name) for spec in chosen}
         for reason, count in collections.Counter(filter(None, reasons.values())).items():
             print(f"left out: {count} tests that {reason}")
         chosen = [spec for spec in chosen if not reasons[spec]]
@@ -73,50 +73,59 @@ def select(specs: list[Spec], options: argparse.Namespace) -> list[Spec]:
     return chosen
 
 
-def run_tests(specs: list[Spec], programs: Path, options: argparse.Namespace) -> None:
-    images = substitutes(releases.NEWEST, programs)
-    ginkgo = ["env", f"KUBE_TEST_REPO_LIST={images}/registries.yaml", programs / "ginkgo", "--no-color",
-              "--silence-skips", f"--procs={options.jobs}", "--timeout=8h", f"--output-dir={options.out}",
-              "--json-report=ginkgo.json", *options.flags, *focus_flags(specs), programs / "e2e.test", "--",
-              "--provider=skeleton", f"--kubectl-path={programs}/kubectl", "--disable-log-dump",
-              "--dump-logs-on-failure=false"]
-    with open(options.out / "log", "wb") as log:
+def shares(specs: list[Spec], count: int) -> list[list[Spec]]:
+    """Divides the tests among at most `count` clusters. Those that must run alone take most of the time."""
+    ordered = sorted(specs, key=lambda spec: "Serial" not in spec.labels)
+    return [ordered[first::count] for first in range(min(count, len(specs)))]
+
+
+def run_tests(specs: list[Spec], programs: Path, options: argparse.Namespace) -> list[Spec]:
+    flags = [f"--procs={min(options.jobs, len(specs))}", *options.flags]
+    suite = Suite(options.kubeproof, programs, substitutes(releases.NEWEST, programs), flags)
+
+    def run_share(number: int, share: list[Spec]) -> list[Spec]:
+        out = options.out / f"cluster-{number}" if options.clusters > 1 else options.out
+        out.mkdir(parents=True, exist_ok=True)
+        (out / REPORT).unlink(missing_ok=True)
+        print(f"running {len(share)} tests; log: {out}/log", flush=True)
         if options.cluster == "bundled":
-            mutant = ["--mutant", options.mutant] if options.mutant else []
-            up = [options.kubeproof, *mutant, "up", "--nodes=3", "--real-containers", "--", *ginkgo]
-            subprocess.run([CONFINE, "sh", "-c", IMPORT_AND_RUN, options.kubeproof, images, *up], stdout=log,
-                           stderr=log, check=False)
-            return
-        binaries = releases.kubeadm_programs(options.kubeproof, releases.NEWEST)
-        with kubeadm_cluster(options.kubeproof, binaries, releases.etcd()) as lab:
-            subprocess.run([KUBEADM, "load", lab.directory, *images.glob("*.tar")], check=True)
-            subprocess.run(lab.client(*ginkgo), stdout=log, stderr=log, check=False)
+            run_on_bundled(suite, share, out, options.mutant)
+        else:
+            run_on_kubeadm(suite, share, out)
+        return results_of(share, out / REPORT)
+    with ThreadPoolExecutor(options.clusters) as pool:
+        return sorted(itertools.chain(*pool.map(run_share, itertools.count(1), shares(specs, options.clusters))))
 
 
 def results_of(specs: list[Spec], report: Path) -> list[Spec]:
     """Ginkgo also calls a test skipped if it has never started it, but only a test that skips itself says why."""
-    ended = {spec.name: spec for spec in read_report(report) if spec.state != "skipped" or spec.message}
+    if not report.exists():
+        print(f"the tests have written no report; see {report.with_name('log')}")
+    reported = read_report(report) if report.exists() else []
+    ended = {spec.name: spec for spec in reported if spec.state != "skipped" or spec.message}
     return [ended.get(spec.name, spec._replace(state="not run")) for spec in specs]
 
 
+def outcome_of(spec: Spec, options: argparse.Namespace) -> str:
+    """A conformance test has no excuse. Any other test may skip itself only for a reason that holds on kubeadm too."""
+    if spec.state == "passed":
+        return "passed"
+    if options.tests == "conformance" or spec.state == "not run":
+        return "failed"
+    if spec.state == "skipped" and first_reason(rules("skip-on-kubeadm"), spec.message):
+        return "skip themselves on kubeadm too"
+    if first_reason(rules("fail-on-kubeadm"), spec.name):
+        return "do not pass on kubeadm either"
+    is_known = options.cluster == "bundled" and first_reason(rules("fail-on-bundled"), spec.name)
+    return "are known to fail" if is_known else "failed"
+
+
 def judge(results: list[Spec], options: argparse.Namespace) -> bool:
-    """Prints what did not pass. A conformance test has no excuse, not even if it skips itself."""
-    is_strict = options.tests == "conformance"
-    not_in_target = [] if is_strict else rules("fail-on-kubeadm")
-    known = [] if is_strict or options.cluster == "kubeadm" else rules("fail-on-bundled")
-    counts: collections.Counter[str] = collections.Counter()
+    """Prints the tests that failed, and the verdict."""
+    counts = collections.Counter(outcome_of(spec, options) for spec in results)
     for spec in results:
-        if spec.state == "passed":
-            counts["passed"] += 1
-        elif first_reason(not_in_target, spec):
-            counts["fail on kubeadm too"] += 1
-        elif first_reason(known, spec):
-            counts["are known to fail"] += 1
-        elif spec.has_failed or is_strict:
-            counts["failed"] += 1
+        if outcome_of(spec, options) == "failed":
             print(f"{spec.state.upper()} {spec.name}\n    {' '.join(spec.message.split())[:300]}")
-        else:
-            counts["skipped themselves"] += 1
     has_passed = counts["passed"] > 0 and counts["failed"] == 0
     others = "".join(f"; {count} {what}" for what, count in counts.items() if what != "passed" and count)
     print(f"{'PASS' if has_passed else 'FAIL'}: {counts['passed']} of {len(results)} official tests of Kubernetes "
@@ -128,7 +137,8 @@ def main() -> int:
     options = parse_arguments()
     if os.geteuid() != 0 or not has_real_containers(options.kubeproof):
         not_run("the official tests need root and real containers")
-    if missing := [name for name in ("go", "cc", "ip", "openssl", "apt-get") if not shutil.which(name)]:
+    needed = ["go", "cc", "ip", "openssl", "apt-get"] + ["docker-registry"] * (options.cluster == "kubeadm")
+    if missing := [name for name in needed if not shutil.which(name)]:
         not_run(f"the official tests need {', '.join(missing)}")
     try:
         programs = suite_programs(releases.NEWEST)
@@ -136,18 +146,10 @@ def main() -> int:
         if options.list or not specs:
             print("\n".join(spec.name for spec in specs) or "no test is selected")
             return 0 if specs else 2
-        options.out.mkdir(parents=True, exist_ok=True)
-        report = options.out / "ginkgo.json"
-        report.unlink(missing_ok=True)
-        print(f"running {len(specs)} tests; log: {options.out}/log", flush=True)
         began = time.monotonic()
-        run_tests(specs, programs, options)
+        results = run_tests(specs, programs, options)
     except Missing as error:
         not_run(str(error))
-    if not report.exists():
-        print(f"FAIL: the tests have written no report; see {options.out}/log")
-        return 1
-    results = results_of(specs, report)
     rows = [{**spec._asdict(), "labels": sorted(spec.labels)} for spec in results]
     (options.out / "results.json").write_text(json.dumps(rows, indent=1), encoding="utf-8")
     print(f"the run took {(time.monotonic() - began) / 60:.0f} min")

@@ -11,9 +11,10 @@ import unittest
 from pathlib import Path
 
 from specs import NAMES_PER_FLAG, Spec, focus_flags, rules
-from suite import judge, results_of, select
+from suite import judge, results_of, select, shares
 
 CONFORMANCE = frozenset({"Conformance"})
+USUAL_SKIP = "Driver local doesn't support DynamicPV -- skipping"
 
 
 def options(**changes):
@@ -49,13 +50,20 @@ class Verdicts(unittest.TestCase):
             self.assertFalse(has_passed, state)
             self.assertIn("FAIL: 1 of 2", output)
 
-    def test_another_test_may_skip_itself_but_must_have_started(self):
+    def test_another_test_may_skip_itself_only_as_on_kubeadm(self):
         others = options(tests="others")
-        self.assertTrue(quietly(judge, results({"a": "passed", "b": "skipped"}, b="needs 5 nodes"), others)[0])
+        self.assertTrue(quietly(judge, results({"a": "passed", "b": "skipped"}, b=USUAL_SKIP), others)[0])
+        self.assertFalse(quietly(judge, results({"a": "passed", "b": "failed"}, b=USUAL_SKIP), others)[0])
+        self.assertFalse(quietly(judge, results({"a": "passed", "b": "skipped"}, b="needs 5 nodes"), others)[0])
         self.assertFalse(quietly(judge, results({"a": "passed", "b": "skipped"}), others)[0])
 
     def test_a_run_without_a_pass_fails(self):
-        self.assertFalse(quietly(judge, results({"a": "skipped"}, a="needs 5 nodes"), options(tests="others"))[0])
+        self.assertFalse(quietly(judge, results({"a": "skipped"}, a=USUAL_SKIP), options(tests="others"))[0])
+
+    def test_the_tests_of_a_cluster_without_a_report_have_not_run(self):
+        ended, output = quietly(results_of, [Spec("a", CONFORMANCE)], Path("/nonexistent/ginkgo.json"))
+        self.assertEqual([spec.state for spec in ended], ["not run"])
+        self.assertIn("no report", output)
 
 
 class Selection(unittest.TestCase):
@@ -65,6 +73,11 @@ class Selection(unittest.TestCase):
         chosen, output = quietly(select, specs, options(tests="others"))
         self.assertEqual(chosen, specs[2:])
         self.assertIn("left out: 1 tests that restart", output)
+
+    def test_clusters_share_the_serial_tests_evenly_and_none_is_empty(self):
+        specs = [Spec(str(number), frozenset(["Serial"] * (number % 2))) for number in range(4)]
+        self.assertEqual([[spec.name for spec in share] for share in shares(specs, 2)], [["1", "0"], ["3", "2"]])
+        self.assertEqual(len(shares(specs, 9)), 4)  # Ginkgo would run all tests if none were named
 
     def test_the_flags_match_exactly_the_selected_names(self):
         names = [f"[sig-x] a (b) {number}.*" for number in range(NAMES_PER_FLAG + 1)]
@@ -76,7 +89,7 @@ class Selection(unittest.TestCase):
         self.assertEqual(matches(names[0] + " too"), 0)
 
     def test_each_exception_has_a_reason_and_valid_patterns(self):
-        for section in "left-out", "fail-on-kubeadm", "fail-on-bundled":
+        for section in "left-out", "skip-on-kubeadm", "fail-on-kubeadm", "fail-on-bundled":
             for rule in rules(section):
                 self.assertTrue(rule.reason)
                 self.assertTrue([re.compile(pattern) for pattern in rule.tests])
