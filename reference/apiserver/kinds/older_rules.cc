@@ -138,6 +138,16 @@ void CheckAllocatableStays(const Checked& drivers, const Value& old) {
   }
 }
 
+// InPlacePodVerticalScalingInitContainers. Only a resize gets here without another cause.
+void CheckInitResourcesStay(const Checked& spec, const Value& old) {
+  for (size_t i = 0; i < old["initContainers"].size(); ++i) {
+    const Value& before = old["initContainers"][i];
+    if (before["restartPolicy"].AsString() != "Always" &&
+        spec.value()["initContainers"][i]["resources"] != before["resources"])
+      spec.Forbidden("resources for non-sidecar init containers are immutable");
+  }
+}
+
 constexpr OlderRule kOlderRules[] = {
     {37, "autoscaling", "HorizontalPodAutoscaler", CheckMinReplicas},
     {36, "", "Service", CheckServiceName},
@@ -176,6 +186,9 @@ FieldCauses UpdateAsOfRelease(const api::Kind& kind, const Value& object, const 
     };
     std::erase_if(causes, is_in_claim);
     if (kind.today != nullptr && kind.release < 37) JoinImmutableFields(causes);
+  }
+  if (kind.gvk.kind == "Pod" && kind.today != nullptr && kind.release < 36 && causes.empty()) {
+    CheckInitResourcesStay(Checked(object["spec"], "spec", causes), old["spec"]);
   }
   if (kind.gvk.kind == "CSINode" && kind.today != nullptr && kind.release < 35) {
     CheckAllocatableStays(Checked(object["spec"]["drivers"], "spec.drivers", causes), old["spec"]["drivers"]);

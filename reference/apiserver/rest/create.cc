@@ -12,6 +12,7 @@
 #include "reference/apiserver/admission/privileged.h"
 #include "reference/apiserver/apply/field_managers.h"
 #include "reference/apiserver/auth/node_restriction.h"
+#include "reference/apiserver/kinds/core/pod/pod_defaults.h"
 #include "reference/apiserver/kinds/gated_values.h"
 #include "reference/apiserver/rest/body.h"
 #include "reference/apiserver/rest/metadata_rules.h"
@@ -172,6 +173,15 @@ Value WithoutServersPart(const HookContext& context, const api::Kind& kind, cons
   return kind.HasStatus() ? api::KeepStatus(kind, seen, sent) : seen;
 }
 
+// The defaults of pod-level resources must also cover the containers that a webhook adds.
+Value WithoutPodLevelDefaults(const HookContext& context, const api::Kind& kind, const Value& built,
+                              const Value& sent) {
+  const Value& resources = sent["spec"]["resources"];
+  const bool is_pod = kind.gvk.group.empty() && kind.gvk.kind == "Pod";
+  if (!is_pod || resources.is_null() || context.release < kFirstToCompletePodResources) return built;
+  return built.With({"spec", "resources"}, resources);
+}
+
 // `built` after policies and webhooks that change objects, and what the server makes of that.
 ApiResult<Value> MutatedNew(const HookContext& context, const api::Kind& kind, const Value& sent, const Value& built) {
   const auto seen = [context, &kind, sent](const Value& object) {
@@ -180,9 +190,9 @@ ApiResult<Value> MutatedNew(const HookContext& context, const api::Kind& kind, c
   const auto readmit = [context, &kind, seen](const Value& object) -> ApiResult<Value> {
     const ApiResult<Value> admitted = AdmittedNew(context, kind, object);
     if (!admitted.ok()) return admitted;
-    return seen(*admitted);
+    return seen(WithoutPodLevelDefaults(context, kind, *admitted, object));
   };
-  const Value before = seen(built);
+  const Value before = seen(WithoutPodLevelDefaults(context, kind, built, sent));
   const ApiResult<Value> mutated = MutateInTurn({context, kind, "CREATE", before, Value(), ""}, readmit);
   if (!mutated.ok()) return mutated;
   if (*mutated == before) return built;

@@ -112,7 +112,7 @@ Value WithTolerations(const Value& spec) {
 
 // What defaulting and admission gave to the new pod need not be repeated. Neither need a field that the client does not
 // know.
-Value PrepareUpdate(const HookContext& /*context*/, const Value& object, const Value& old) {
+Value PrepareUpdate(const HookContext& context, const Value& object, const Value& old) {
   Value spec = object["spec"];
   if (spec == old["spec"] || !spec.is_object()) return object;
   for (std::string_view field : {"resources", "priority", "preemptionPolicy"}) {
@@ -122,7 +122,10 @@ Value PrepareUpdate(const HookContext& /*context*/, const Value& object, const V
   if (spec["tolerations"] != old["spec"]["tolerations"]) spec = WithTolerations(spec);
   const bool same_containers =
       spec["containers"] == old["spec"]["containers"] && spec["initContainers"] == old["spec"]["initContainers"];
-  return object.With("spec", same_containers ? spec : WithRequestsFromLimits(spec));
+  if (!same_containers) spec = WithRequestsFromLimits(spec);
+  if (spec["resources"] != old["spec"]["resources"] && context.release < kFirstToCompletePodResources)
+    spec = WithPodLevelDefaults(spec, context.release);
+  return object.With("spec", spec);
 }
 
 // What all volumes with a token hold: that, ca.crt and namespace.
@@ -276,8 +279,13 @@ ApiResult<Value> AdmitCreate(const HookContext& context, const Value& object) {
   const LimitRanges ranges = LimitRangesIn(context, object);
   const bool labels = context.release >= kFirstToLabelTopology;
   const Value placed = labels ? WithTopologyOf(*context.storage, object["spec"]["nodeName"], object) : object;
-  const Value full = WithLimitDefaults(ranges, placed.With("spec", WithRequestsFromLimits(*spec)));
+  Value sized = WithRequestsFromLimits(*spec);
+  const bool defaults_last = context.release >= kFirstToCompletePodResources;
+  if (!defaults_last) sized = WithPodLevelDefaults(sized, context.release);
+  Value full = WithLimitDefaults(ranges, placed.With("spec", sized));
   if (ApiStatus status = CheckLimits(ranges, "pods", full); !status.ok()) return status;
+  if (defaults_last && sized.Has("resources"))
+    full = full.With("spec", WithPodLevelDefaults(full["spec"], context.release));
   return full.With({"status", "qosClass"}, api::QosClassOf(full["spec"]));
 }
 
@@ -352,7 +360,11 @@ KindHooks PodHooks() {
                      .take = WithEphemeralContainersOf,
                      .admit = AdmitEphemeralContainers,
                      .validate = CheckEphemeralContainers},
-                    {.subresource = "resize", .take = WithResourcesOf, .admit = AdmitResize, .validate = CheckResize}},
+                    {.subresource = "resize",
+                     .take = WithResourcesOf,
+                     .prepare = PrepareResize,
+                     .admit = AdmitResize,
+                     .validate = CheckResize}},
           .grace_seconds = GraceSeconds,
           .validate_ignores_status = true,
           .returns_deleted = true};

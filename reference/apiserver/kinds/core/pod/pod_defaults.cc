@@ -65,18 +65,17 @@ Value DefaultVolume(const Value& volume) {
   return volume.With({"image", "pullPolicy"}, PullPolicyOf(image["reference"]));
 }
 
-// What a pod needs as a whole, where it says only the most that it may use.
-Value WithOwnRequests(const Value& spec) {
-  const Value& limits = spec["resources"]["limits"];
-  if (limits.empty()) return spec;
-  Value out = spec;
-  const auto add = [&](std::string_view name, const Value& amount) {
-    const bool counts = name == "cpu" || name == "memory" || name.starts_with("hugepages-");
-    if (counts && !out["resources"]["requests"].Has(name)) out = out.With({"resources", "requests", name}, amount);
-  };
-  for (const auto& [name, amount] : api::ContainersUse(spec, "requests")) add(name, amount.ToString());
-  for (const api::Member& limit : limits.members()) add(limit.key.text(), limit.value);
-  return out;
+bool IsCompute(std::string_view name) { return name == "cpu" || name == "memory"; }
+bool IsHugePages(std::string_view name) { return name.starts_with("hugepages-"); }
+
+Value WithMissing(const Value& resources, std::string_view part, std::string_view name, const Value& amount) {
+  return resources[part].Has(name) ? resources : resources.With({part, name}, amount);
+}
+
+bool EachContainerLimits(const Value& spec, std::string_view name) {
+  const auto limits = [name](const Value& container) { return container["resources"]["limits"].Has(name); };
+  return std::ranges::all_of(spec["containers"].items(), limits) &&
+         std::ranges::all_of(spec["initContainers"].items(), limits);
 }
 
 }  // namespace
@@ -109,14 +108,37 @@ Value DefaultOfPodOnly(const Value& spec) {
 }
 
 Value WithRequestsFromLimits(const Value& spec) {
-  return WithOwnRequests(WithContainers(spec, [](const Value& container) {
+  return WithContainers(spec, [](const Value& container) {
     Value c = container;
     for (const api::Member& limit : container["resources"]["limits"].members()) {
       if (c["resources"]["requests"].Has(limit.key.text())) continue;
       c = c.With({"resources", "requests", limit.key.text()}, limit.value);
     }
     return c;
-  }));
+  });
+}
+
+// Source: kubernetes pkg/api/pod/util.go, DefaultPodLevelResources.
+Value WithPodLevelDefaults(const Value& spec, int release) {
+  Value own = spec["resources"];
+  if (own["limits"].empty() && own["requests"].empty()) return spec;
+  const bool is_complete = release >= kFirstToCompletePodResources;
+  const api::QuotaUse limits = api::ContainersUse(spec, "limits");
+  for (const auto& [name, sum] : limits) {
+    if (IsHugePages(name) && !own["requests"].Has(name)) own = WithMissing(own, "limits", name, sum.ToString());
+  }
+  if (!is_complete && own["limits"].empty()) return spec;
+  for (const auto& [name, sum] : api::ContainersUse(spec, "requests")) {
+    if (IsCompute(name)) own = WithMissing(own, "requests", name, sum.ToString());
+  }
+  for (const auto& [name, limit] : api::AmountsOf(own["limits"])) {
+    if (IsCompute(name) || IsHugePages(name)) own = WithMissing(own, "requests", name, own["limits"][name]);
+  }
+  for (const auto& [name, sum] : limits) {
+    if (!is_complete || !own["requests"].Has(name) || !EachContainerLimits(spec, name)) continue;
+    own = WithMissing(own, "limits", name, std::max(sum, api::Quantity::OrZero(own["requests"][name])).ToString());
+  }
+  return spec.With("resources", own);
 }
 
 }  // namespace kp::apiserver

@@ -7,6 +7,7 @@
 #include "reference/api/policy/quota_use.h"
 #include "reference/apiserver/kinds/checked.h"
 #include "reference/apiserver/kinds/core/limits.h"
+#include "reference/apiserver/kinds/core/pod/pod_defaults.h"
 #include "reference/apiserver/storage/storage.h"
 #include "reference/base/strings.h"
 
@@ -19,12 +20,16 @@ namespace {
 
 constexpr const char* kLists[] = {"initContainers", "containers"};
 constexpr const char* kParts[] = {"requests", "limits"};
+// InPlacePodLevelResourcesVerticalScaling is enabled by default since this release.
+constexpr int kFirstToResizeWithPodResources = 36;
 
-void CheckKept(const Checked& amounts, const Value& before, std::string_view what) {
-  const auto members = before.members();
-  const bool kept =
-      std::ranges::all_of(members, [&](const api::Member& member) { return amounts.value().Has(member.key.text()); });
-  if (!kept) amounts.Forbidden("resource " + std::string(what) + " cannot be removed");
+// Checks that nothing was removed. `what` names the resources in the message.
+void CheckKept(const Checked& resources, const Value& before, const std::string& what) {
+  for (const char* part : kParts) {
+    const auto is_kept = [&](const api::Member& member) { return resources.value()[part].Has(member.key.text()); };
+    if (!std::ranges::all_of(before[part].members(), is_kept))
+      resources[part].Forbidden(what + " " + part + " cannot be removed");
+  }
 }
 
 const Value& NameOf(const Value& container) { return container["name"]; }
@@ -52,6 +57,24 @@ bool CheckOrder(const Checked& spec, const Value& old) {
 Value WithoutCompute(const Value& amounts) {
   const Value rest = amounts.Without("cpu").Without("memory");
   return rest.empty() ? Value() : rest;
+}
+
+bool ChangesMoreThanCompute(const Value& resources, const Value& before) {
+  return resources["claims"] != before["claims"] || std::ranges::any_of(kParts, [&](const char* part) {
+           return WithoutCompute(resources[part]) != WithoutCompute(before[part]);
+         });
+}
+
+void CheckPodLevel(const Checked& spec, const Value& before) {
+  const Checked resources = spec["resources"];
+  if (!before.is_null() && !resources.is_set()) return resources.Forbidden("pod-level resources cannot be removed");
+  CheckKept(resources, before, "pod-level resource");
+  if (ChangesMoreThanCompute(resources.value(), before))
+    spec.Forbidden("only cpu and memory resources are mutable at pod-level");
+}
+
+Value WithPodLevelOf(const Value& spec, const Value& other) {
+  return other.Has("resources") ? spec.With("resources", other["resources"]) : spec.Without("resources");
 }
 
 // Source: kubernetes plugin/pkg/admission/podresize, the plugin PodResizeValidator.
@@ -84,7 +107,7 @@ api::ApiStatus CheckRoomOnNode(const HookContext& context, const Value& pod) {
 }  // namespace
 
 Value WithResourcesOf(const Value& pod, const Value& other) {
-  Value spec = pod["spec"];
+  Value spec = WithPodLevelOf(pod["spec"], other["spec"]);
   for (const char* list : kLists) {
     const Value& before = pod["spec"][list];
     const Value& wanted = other["spec"][list];
@@ -103,9 +126,15 @@ Value WithResourcesOf(const Value& pod, const Value& other) {
   return pod.With("spec", spec);
 }
 
+Value PrepareResize(const HookContext& context, const Value& pod, const Value& old) {
+  Value spec = WithRequestsFromLimits(pod["spec"]);
+  // A client that does not know the field leaves it out.
+  const bool is_left_out = !spec.Has("resources") && context.release >= kFirstToCompletePodResources;
+  if (is_left_out || context.release < kFirstToResizeWithPodResources) spec = WithPodLevelOf(spec, old["spec"]);
+  return pod.With("spec", WithPodLevelDefaults(spec, context.release));
+}
+
 api::ApiStatus AdmitResize(const HookContext& context, const Value& pod) {
-  // InPlacePodLevelResourcesVerticalScaling is enabled by default since this release.
-  constexpr int kFirstToResizeWithPodResources = 36;
   const Value& shared = pod["spec"]["resources"];
   if (context.release < kFirstToResizeWithPodResources && shared["requests"].size() + shared["limits"].size() > 0) {
     return api::ApiStatus::Invalid("", "Pod", pod["metadata"]["name"].AsString(),
@@ -127,6 +156,7 @@ FieldCauses CheckResize(const Value& pod, const Value& old) {
   const Value qos(api::QosClassOf(pod["spec"]));
   if (qos != Value(api::QosClassOf(old["spec"])))
     spec.Holding(qos).Invalid("Pod QOS Class may not change as a result of resizing");
+  CheckPodLevel(spec, old["spec"]["resources"]);
   if (!CheckOrder(spec, old["spec"])) return causes;
   for (const char* list : kLists) {
     for (size_t i = 0; i < old["spec"][list].size(); ++i) {
@@ -137,18 +167,9 @@ FieldCauses CheckResize(const Value& pod, const Value& old) {
         spec.Forbidden("only cpu and memory resources are mutable");
         continue;
       }
-      if (list == kLists[0] && old["spec"][list][i]["restartPolicy"].AsString() != "Always") {
-        const bool changed =
-            std::ranges::any_of(kParts, [&](const char* part) { return resources.value()[part] != before[part]; });
-        if (changed) spec.Forbidden("resources for non-sidecar init containers are immutable");
-        continue;
-      }
-      bool others_changed = resources.value()["claims"] != before["claims"];
-      for (const char* part : kParts) {
-        CheckKept(resources[part], before[part], part);
-        others_changed |= WithoutCompute(resources.value()[part]) != WithoutCompute(before[part]);
-      }
-      if (others_changed) spec.Forbidden("only cpu and memory resources are mutable");
+      CheckKept(resources, before, "resource");
+      if (ChangesMoreThanCompute(resources.value(), before))
+        spec.Forbidden("only cpu and memory resources are mutable");
     }
   }
   return causes;

@@ -6,8 +6,11 @@
 
 namespace kp::apiserver {
 
-// Copies the resources of the containers from `other`, and their resizePolicy so that CheckResize can reject a change.
+// Copies the resources of the pod and its containers from `other`, and each resizePolicy so that CheckResize can reject
+// a change.
 api::Value WithResourcesOf(const api::Value& pod, const api::Value& other);
+// Gives the new resources the defaults that those of a new pod get.
+api::Value PrepareResize(const HookContext& context, const api::Value& pod, const api::Value& old);
 // The LimitRanges of its namespace hold for it as for a new one.
 api::ApiStatus AdmitResize(const HookContext& context, const api::Value& pod);
 api::FieldCauses CheckResize(const api::Value& pod, const api::Value& old);

@@ -100,8 +100,9 @@ TEST(PodSpec, DefaultsOfAPodAreNotAllThoseOfATemplate) {
 }
 
 TEST(PodSpec, ResourcesOfThePodDecideItsClassOfService) {
-  const Value spec = WithRequestsFromLimits(Json(R"({"resources": {"limits": {"cpu": "1", "memory": "1Gi"}},
-      "containers": [{"name": "c", "resources": {"requests": {"cpu": "100m"}}}]})"));
+  const Value spec = WithPodLevelDefaults(Json(R"({"resources": {"limits": {"cpu": "1", "memory": "1Gi"}},
+      "containers": [{"name": "c", "resources": {"requests": {"cpu": "100m"}}}]})"),
+                                          37);
   EXPECT_EQ(spec["resources"]["requests"], Json(R"({"cpu": "100m", "memory": "1Gi"})"));
   EXPECT_EQ(api::QosClassOf(spec), "Burstable");
 }

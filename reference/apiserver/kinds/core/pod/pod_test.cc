@@ -32,11 +32,18 @@ TEST(PodDefaults, ComeFromTheImageAndTheNetwork) {
 
 TEST(PodDefaults, APodWithLimitsNeedsWhatItsContainersNeed) {
   const std::string containers =
-      "containers: [{name: c, resources: {requests: {cpu: 100m, ephemeral-storage: 1Gi, hugepages-2Mi: 2Mi}}}]";
-  const Value spec = WithRequestsFromLimits(
-      FromYaml("{resources: {limits: {cpu: 1, memory: 1Gi}, requests: {memory: 1Mi}}, " + containers + "}"));
+      "containers: [{name: c, resources: {requests: {cpu: 100m, ephemeral-storage: 1Gi}, limits: {hugepages-2Mi: "
+      "2Mi}}}]";
+  const Value spec = WithPodLevelDefaults(
+      FromYaml("{resources: {limits: {cpu: 1, memory: 1Gi}, requests: {memory: 1Mi}}, " + containers + "}"), 37);
   EXPECT_EQ(spec["resources"]["requests"], FromYaml("{cpu: 100m, hugepages-2Mi: 2Mi, memory: 1Mi}"));
-  EXPECT_FALSE(WithRequestsFromLimits(FromYaml(containers)).Has("resources"));
+  EXPECT_FALSE(WithPodLevelDefaults(FromYaml(containers), 37).Has("resources"));
+}
+
+TEST(PodDefaults, OlderReleasesGiveNoPodLevelLimits) {
+  const Value spec = FromYaml("{resources: {requests: {cpu: 100m}}, containers: [{resources: {limits: {cpu: 200m}}}]}");
+  EXPECT_EQ(WithPodLevelDefaults(spec, 36), spec);
+  EXPECT_EQ(WithPodLevelDefaults(spec, 37)["resources"]["limits"], FromYaml("{cpu: 200m}"));
 }
 
 // Source: kubernetes pkg/registry/core/pod podStrategy.CheckGracefulDelete.
