@@ -44,5 +44,5 @@
 - name: kubelet-limits-no-memory
   breaks: containers take more memory than their limits allow
   by: [pods/limits/memory-ends-a-container]
-  in: reference/kubelet/pods/container_config.cc
-  replace: resources.memory_bytes = limit("memory").Value();
+  in: reference/kubelet/pods/pod_totals.cc
+  replace: settings.memory_bytes = Quantity::OrZero(resources["limits"]["memory"]).Value();

@@ -1,16 +1,34 @@
 #include "reference/kubelet/node_pods.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "reference/api/views/pod.h"
 #include "reference/kubelet/csi/csi_mounts.h"
 #include "reference/kubelet/devices/device_claims.h"
 #include "reference/kubelet/sources/static_pod.h"
+#include "reference/metrics/page.h"
 
 namespace kp::kubelet {
 
 using api::PodView;
 using api::Value;
+
+namespace {
+
+// Source: kubernetes pkg/kubelet/status/status_manager.go, TerminatedContainersTotal.
+std::string LabelsOfExit(const PodWorker& worker, const ContainerExit& exit) {
+  const auto has_exited = [&](const api::ContainerView& container) {
+    return worker.state().containers.find(container.Name())->second.id == exit.id;
+  };
+  const char* type = std::ranges::any_of(worker.view().Containers(), has_exited)       ? "container"
+                     : std::ranges::any_of(worker.view().InitContainers(), has_exited) ? "init_container"
+                                                                                       : "ephemeral_container";
+  return metrics::Labels(
+      {{"container_type", type}, {"exit_code", std::to_string(exit.exit_code)}, {"reason", exit.reason}});
+}
+
+}  // namespace
 
 NodePods::NodePods(const Context& context, const PodWatch& watch, NodeReporter& node,
                    std::function<void()> on_static_pod)
@@ -97,6 +115,14 @@ std::vector<Value> NodePods::OtherPods(const std::string& uid) const {
   return pods;
 }
 
+void NodePods::AllocateResizes() {
+  std::multimap<ResizeRank, PodResizer*> pending;
+  for (const auto& [uid, runner] : runners_) {
+    if (const auto rank = runner->resizer().PendingRank()) pending.emplace(*rank, &runner->resizer());
+  }
+  for (const auto& [rank, resizer] : pending) resizer->Allocate();
+}
+
 std::string NodePods::UidInApi(const Value& pod) const {
   return std::string(PodView(IsStatic(pod) ? watch_.MirrorOf(pod) : pod).Uid());
 }
@@ -109,7 +135,9 @@ void NodePods::OnExit(const ContainerExit& exit) {
       container.exit = exit;
     }
   }
-  for (const auto& [uid, runner] : runners_) runner->OnExit(exit);
+  for (const auto& [uid, runner] : runners_) {
+    if (runner->OnExit(exit)) ++exits_[LabelsOfExit(runner->worker(), exit)];
+  }
 }
 
 void NodePods::OnSandboxLost(const std::string& id) {

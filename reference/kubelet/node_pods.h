@@ -25,6 +25,7 @@ class NodePods : private PodOwner {
   // Finds what runs since an earlier kubelet. Before all else.
   void Recover(std::function<void()> then);
   const Runners& runners() const { return runners_; }
+  const std::map<std::string, int64_t>& exits() const { return exits_; }
   // Null when the pod does not run here.
   PodRunner* Find(const std::string& uid) const;
 
@@ -43,6 +44,7 @@ class NodePods : private PodOwner {
   std::vector<api::Value> OtherPods(const std::string& uid) const override;
   std::string UidInApi(const api::Value& pod) const override;
   api::Value Node() const override { return node_.Node(); }
+  void AllocateResizes() override;
   void OnImagePulled() override { node_.OnImagesChanged(); }
   void OnEnded(std::string uid) override;
   void ReportStaticPod();
@@ -54,6 +56,7 @@ class NodePods : private PodOwner {
   PodAdmission admission_;
   std::map<std::string, FoundPod> found_;  // by uid: what runs since an earlier kubelet, until the API has its pod
   Runners runners_;
+  std::map<std::string, int64_t> exits_;  // of containers, by the labels of their metric
   Alive alive_;
 };
 

@@ -110,6 +110,9 @@ Value NodeReporter::StatusOf(const Value& node) const {
   Value status = NodeStatus(node, context_.options.node, context_.runtime.Version(), pressures_, context_.env.Wall());
   if (const Value features = DeclaredFeatures(context_.options.node.release); !features.empty())
     status = status.With("declaredFeatures", features);
+  constexpr int kFirstWithGroupsPolicy = 33;
+  if (context_.options.node.release >= kFirstWithGroupsPolicy && context_.runtime.containers().ReportsUsers())
+    status = status.With({"features", "supplementalGroupsPolicy"}, true);
   if (!images_.empty()) status = status.With("images", images_);
   if (!volumes_in_use_.empty()) status = status.With("volumesInUse", volumes_in_use_);
   // The control plane's part.

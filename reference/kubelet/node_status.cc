@@ -123,7 +123,9 @@ Value NodeStatus(const Value& node, const NodeOptions& options, const std::strin
 
 // Source: k8s.io/component-helpers nodedeclaredfeatures/features.
 Value DeclaredFeatures(int release) {
-  return release < 36 ? Value::EmptyArray() : api::Arr({"RestartAllContainersOnContainerExits"});
+  if (release < 36) return Value::EmptyArray();
+  return api::Arr({"InPlacePodLevelResourcesVerticalScaling", "InPlacePodVerticalScalingInitContainers",
+                   "RestartAllContainersOnContainerExits"});
 }
 
 Value NodeImages(std::vector<NodeImage> images) {

@@ -20,6 +20,7 @@ struct RuntimeNotes {
   Status sandbox_error;
   Status start_error;
   Status update_error;
+  Status limit_error;
   Status probe_error;
   Status hook_error;
   Status drop_error;
@@ -29,6 +30,7 @@ struct RuntimeNotes {
   // ---- what the kubelet asked for ----
   std::string subnet;
   std::vector<SandboxConfig> sandboxes;
+  std::vector<int64_t> pod_quotas_micros;
   std::vector<ContainerConfig> containers;
   std::string last_container;                 // the id of the last that has started
   std::vector<std::string> logins;            // of the last pull
@@ -54,6 +56,10 @@ class NotingRuntime final : public SimRuntime {
     notes_.sandboxes.push_back(config);
     if (notes_.sandbox_error.ok()) return SimRuntime::RunSandbox(config, std::move(done));
     env_.Post([done = std::move(done), error = notes_.sandbox_error] { done(error); });
+  }
+  Status LimitSandbox(const std::string& id, const Resources& resources) override {
+    notes_.pod_quotas_micros.push_back(resources.cpu_quota_micros);
+    return notes_.limit_error.ok() ? SimRuntime::LimitSandbox(id, resources) : notes_.limit_error;
   }
   void RemoveSandbox(const std::string& id, Completion<Status> done) override {
     notes_.calls.push_back("remove " + id);

@@ -172,6 +172,17 @@ Status Cgroup::Create() {
 }
 
 Status Cgroup::Limit(const CgroupLimits& limits) {
+  Status written = LimitTotal(limits);
+  for (const CgroupHierarchy& hierarchy : hierarchies_) {
+    if (!hierarchy.unified || !Has(hierarchy, "memory")) continue;
+    const std::string folder = hierarchy.folder + "/" + name_ + "/";
+    if (written.ok()) written = WriteIfThere(folder + kEndTogether, "1");
+    if (written.ok()) written = WriteIfThere(folder + kSwap, "0");
+  }
+  return written;
+}
+
+Status Cgroup::LimitTotal(const CgroupLimits& limits) {
   for (const CgroupHierarchy& hierarchy : hierarchies_) {
     const std::string folder = hierarchy.folder + "/" + name_ + "/";
     std::vector<std::pair<std::string, std::string>> settings;
@@ -196,14 +207,8 @@ Status Cgroup::Limit(const CgroupLimits& limits) {
     for (const auto& [file, text] : settings) {
       if (Status written = WriteSetting(folder + file, text); !written.ok()) return written;
     }
-    if (!Has(hierarchy, "memory")) continue;
-    Status written;
-    if (hierarchy.unified) {
-      written = WriteIfThere(folder + kEndTogether, "1");
-      if (written.ok()) written = WriteIfThere(folder + kSwap, "0");
-    } else if (limits.memory_bytes > 0) {
-      written = WriteIfThere(folder + kWithSwap, std::to_string(limits.memory_bytes));
-    }
+    if (hierarchy.unified || !Has(hierarchy, "memory") || limits.memory_bytes <= 0) continue;
+    const Status written = WriteIfThere(folder + kWithSwap, std::to_string(limits.memory_bytes));
     if (!written.ok()) return written;
   }
   return Status::Ok();

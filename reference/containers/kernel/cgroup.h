@@ -53,7 +53,10 @@ class Cgroup {
   Cgroup(std::vector<CgroupHierarchy> hierarchies, std::string name);
 
   Status Create();
+  // For a container. With version 2, running out of memory kills all its processes.
   Status Limit(const CgroupLimits& limits);
+  // For a pod, whose other containers survive that.
+  Status LimitTotal(const CgroupLimits& limits);
   // The harmless devices alone, and `others`: "b 8:16". Where version 2 is alone and the caller may not load programs
   // for the kernel, all stay as they are.
   Status LimitDevices(const std::vector<std::string>& others);

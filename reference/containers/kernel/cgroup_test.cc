@@ -106,6 +106,8 @@ TEST_F(CgroupFiles, NoContainerSwapsAndAllOfOneEndsWhenItsMemoryRunsOut) {
   EXPECT_EQ(Get("memory.memsw.limit_in_bytes"), "4096");
   Cgroup second = Make(true, {"memory"});
   for (const char* file : {"memory.oom.group", "memory.swap.max"}) Put(file, "");
+  EXPECT_EQ(second.LimitTotal({}), Status::Ok());
+  EXPECT_EQ(Get("memory.oom.group"), "") << "the containers of a pod do not end together";
   EXPECT_EQ(second.Limit({}), Status::Ok());
   EXPECT_EQ(Get("memory.oom.group"), "1");
   EXPECT_EQ(Get("memory.swap.max"), "0");

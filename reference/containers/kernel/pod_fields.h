@@ -111,6 +111,13 @@ void Fields(Visitor& visit, PodSpec& pod) {
 }
 
 template <typename Visitor>
+void Fields(Visitor& visit, UserReport& report) {
+  visit("user", report.user);
+  visit("group", report.group);
+  visit("groups", report.groups);
+}
+
+template <typename Visitor>
 void Fields(Visitor& visit, ContainerReport& report) {
   visit("id", report.id);
   visit("name", report.name);
@@ -122,6 +129,7 @@ void Fields(Visitor& visit, ContainerReport& report) {
   visit("exitCode", report.exit_code);
   visit("outOfMemory", report.out_of_memory);
   visit("message", report.message);
+  visit("user", report.user);
 }
 
 template <typename Visitor>

@@ -112,6 +112,12 @@ struct PodSpec {
   std::string second_gateway;
 };
 
+struct UserReport {
+  int64_t user = 0;
+  int64_t group = 0;
+  std::vector<int64_t> groups;  // including `group`; empty if the supervisor is of an earlier release
+};
+
 struct ContainerReport {
   std::string id;
   std::string name;
@@ -123,6 +129,7 @@ struct ContainerReport {
   int64_t exit_code = 0;
   bool out_of_memory = false;
   std::string message;
+  UserReport user = {};
 };
 
 struct PodReport {

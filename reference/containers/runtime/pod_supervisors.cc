@@ -96,7 +96,7 @@ void PodSupervisors::Recover(Completion<std::vector<kubelet::FoundPod>> done) {
         network_.KeepAddress(report->pod.address);
         for (const ContainerReport& container : report->containers) {
           pod_of_[container.id] = id;
-          if (container.running) pods_.at(id).running.insert(container.id);
+          if (container.running) pods_.at(id).running[container.id] = container.user;
         }
         search->found.push_back(FoundPodOf(*report));
       } else if (report.ok()) {
@@ -191,7 +191,7 @@ void PodSupervisors::OnGone(const std::string& id) {
   Release(gone.spec);
   std::erase_if(pod_of_, [&](const auto& entry) { return entry.second == id; });
   if (gone.pid != 0) Bury(gone.pid);
-  for (const std::string& container : gone.running) {
+  for (const auto& [container, user] : gone.running) {
     Report([this, exit = ContainerExit{container, 128 + SIGKILL, "Error", env_.Wall(), ""}] { on_exit_(exit); });
   }
   if (gone.removals.empty()) Report([this, id] { on_lost_(id); });
@@ -208,7 +208,7 @@ void PodSupervisors::Start(const std::string& pod, ContainerSpec container, Comp
   pods_.at(pod).link->Start(std::move(container),
                             [this, id, pod, done = std::move(done)](const Result<ContainerReport>& report) {
                               const auto at = pods_.find(pod);
-                              if (report.ok() && at != pods_.end()) at->second.running.insert(id);
+                              if (report.ok() && at != pods_.end()) at->second.running[id] = report->user;
                               if (!report.ok()) pod_of_.erase(id);
                               done(report.ok() ? Result<std::string>(id) : report.status());
                             });
@@ -227,6 +227,15 @@ const PodSpec* PodSupervisors::Find(const std::string& pod) const {
 const PodSpec* PodSupervisors::PodOf(const std::string& container) const {
   const auto pod = pod_of_.find(container);
   return pod == pod_of_.end() ? nullptr : Find(pod->second);
+}
+
+std::optional<kubelet::ContainerUser> PodSupervisors::UserOf(const std::string& container) const {
+  const PodSpec* pod = PodOf(container);
+  if (pod == nullptr) return std::nullopt;
+  const auto& running = pods_.at(pod->id).running;
+  const auto at = running.find(container);
+  if (at == running.end() || at->second.groups.empty()) return std::nullopt;
+  return kubelet::ContainerUser{at->second.user, at->second.group, at->second.groups};
 }
 
 std::string PodSupervisors::NetworkOf(const std::string& pod) const {

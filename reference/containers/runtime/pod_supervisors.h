@@ -5,7 +5,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -40,6 +39,8 @@ class PodSupervisors {
   // Null when it has gone.
   const PodSpec* Find(const std::string& pod) const;
   const PodSpec* PodOf(const std::string& container) const;
+  // Nothing unless the container runs.
+  std::optional<kubelet::ContainerUser> UserOf(const std::string& container) const;
   std::string FolderOf(const std::string& pod) const { return folder_ + "/pods/" + pod.substr(0, 12); }
   // The path of its network namespace.
   std::string NetworkOf(const std::string& pod) const;
@@ -53,8 +54,8 @@ class PodSupervisors {
     PodSpec spec;
     int pid = 0;  // 0: a child of an earlier kubelet
     std::unique_ptr<PodLink> link;
-    Completion<Result<PodReport>> on_report;  // empty once it has answered
-    std::set<std::string> running;            // containers, by id
+    Completion<Result<PodReport>> on_report;    // empty once it has answered
+    std::map<std::string, UserReport> running;  // containers, by id
     std::vector<Completion<Status>> removals;
   };
 

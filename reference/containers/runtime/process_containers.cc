@@ -51,10 +51,17 @@ void ProcessContainers::RunSandbox(const kubelet::SandboxConfig& config, Complet
   if (config.host_network) pod.address = options_.node_ip;
   // What the containers of the pod have as /dev/shm.
   if (!config.host_ipc) pod.memory.push_back({parts_.pods.FolderOf(pod.id) + "/shm", kSharedMemoryLimit, true});
-  // Two clusters of one machine share its control groups, never a folder.
-  pod.group = "kubeproof/" + HexEncode(Sha256(options_.node_folder)).substr(0, 12) + "/" + pod.id.substr(0, 12);
+  // Two clusters of one machine share its control groups, never a folder. Tools find a pod's cgroup by its UID.
+  pod.group = "kubeproof/" + HexEncode(Sha256(options_.node_folder)).substr(0, 12) + "/" + pod.id.substr(0, 12) +
+              "-pod" + pod.uid;
   parts_.sandboxes.Run(config, std::move(pod),
                        {{"resolv.conf", config.resolv_conf}, {"hostname", config.hostname + "\n"}}, std::move(done));
+}
+
+Status ProcessContainers::LimitSandbox(const std::string& id, const kubelet::Resources& resources) {
+  const PodSpec* pod = parts_.pods.Find(id);
+  if (pod == nullptr) return {Code::kNotFound, "sandbox is gone"};
+  return Cgroup(pod->hierarchies, pod->group).LimitTotal(LimitsOf(resources));
 }
 
 Result<ContainerSpec> ProcessContainers::Describe(kubelet::ContainerConfig config) {

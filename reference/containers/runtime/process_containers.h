@@ -35,6 +35,7 @@ class ProcessContainers : public kubelet::ContainerService {
 
   void Recover(Completion<std::vector<kubelet::FoundPod>> done) override { parts_.sandboxes.Recover(std::move(done)); }
   void RunSandbox(const kubelet::SandboxConfig& config, Completion<Result<kubelet::Sandbox>> done) override;
+  Status LimitSandbox(const std::string& id, const kubelet::Resources& resources) override;
   void RemoveSandbox(const std::string& id, Completion<Status> done) override {
     parts_.sandboxes.Remove(id, std::move(done));
   }
@@ -43,6 +44,8 @@ class ProcessContainers : public kubelet::ContainerService {
   }
   void StartContainer(const kubelet::ContainerConfig& config, Completion<Result<std::string>> done) override;
   std::string ImageOf(const std::string& id) const override;
+  bool ReportsUsers() const override { return true; }
+  std::optional<kubelet::ContainerUser> UserOf(const std::string& id) const override { return parts_.pods.UserOf(id); }
   void UpdateContainer(const std::string& id, const kubelet::Resources& resources, Completion<Status> done) override;
   void StopContainer(const std::string& id, Duration grace) override { parts_.pods.Stop(id, grace); }
   void OnExit(std::function<void(const kubelet::ContainerExit&)> on_exit) override {

@@ -135,6 +135,7 @@ void Container::OnReport() {
   launched_.report.Reset();
   if (!failure_.empty()) return;  // told by OnExit, which follows
   report_.running = true;
+  report_.user = launched_.user;
   report_.started_at = WallNanos();
   output_.Open(launched_.output);
   errors_.Open(launched_.errors);

@@ -16,6 +16,7 @@
 
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/descriptors.h"
+#include "reference/containers/kernel/pod_fields.h"
 #include "reference/containers/supervisor/devices.h"
 #include "reference/containers/supervisor/guest_files.h"
 #include "reference/containers/supervisor/privileges.h"
@@ -27,6 +28,8 @@ namespace kp::containers {
 namespace {
 
 constexpr char kDefaultPath[] = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+// Begins a message on the report socket that is a UserReport instead of an error.
+constexpr char kUserMark = 1;
 
 // The program's ends of its streams.
 struct Ends {
@@ -107,6 +110,11 @@ Result<Identity> IdentifyHere(const std::string& user) {
   return Identify(user, passwd.ok() ? *passwd : "", group.ok() ? *group : "");
 }
 
+Status ReportUser(const ProcessSpec& process, const Identity& identity, const Ends& ends) {
+  const std::string message = kUserMark + ToRecord(UserOf(process, identity));
+  return write(ends.report.get(), message.data(), message.size()) < 0 ? SystemError("report the user") : Status::Ok();
+}
+
 std::string ValueOf(const std::vector<std::string>& environment, std::string_view name) {
   std::string value;
   for (std::string_view entry : environment) {
@@ -177,7 +185,7 @@ template <typename Enter, typename Settle>
     }
     GiveStreams(identity->user);
   }
-  if (status.ok()) status = settle();
+  if (status.ok()) status = settle(*identity);
   KeepFromProgram(3);  // while it still may look at its own process
   if (status.ok()) status = Restrict(process, *identity);
   if (status.ok()) status = Execute(process, identity->home);
@@ -225,7 +233,10 @@ Result<Launched> LaunchContainer(const ContainerSpec& container, const std::stri
           const Status hidden = HideOtherGroups(container);
           return hidden.ok() ? EnterRoot(container, folder) : hidden;
         },
-        [&] { return container.process.terminal ? MountConsole() : Status::Ok(); });
+        [&](const Identity& identity) {
+          const Status mounted = container.process.terminal ? MountConsole() : Status::Ok();
+          return mounted.ok() ? ReportUser(container.process, identity, theirs) : mounted;
+        });
   }
   return ours;
 }
@@ -245,7 +256,7 @@ Result<Launched> LaunchInside(const ProcessSpec& process, const ContainerSpec& c
       if (Status hidden = HideOtherGroups(container); !hidden.ok()) return hidden;
       return setns(mounts.get(), CLONE_NEWNS) == 0 ? Status::Ok() : SystemError("enter the container's files");
     };
-    Become(process, container, theirs, group, enter, [] { return Status::Ok(); });
+    Become(process, container, theirs, group, enter, [](const Identity&) { return Status::Ok(); });
   }
   return ours;
 }
@@ -283,7 +294,10 @@ Result<Launched> LaunchTraced(const ProcessSpec& process, const ContainerSpec& c
   if (able.ok()) guest.addresses = &*addresses;
   _exit(traced::RunTraced(guest, [&](const std::function<Status()>& begin) {
     Become(
-        process, container, theirs, group, [&] { return able.ok() ? begin() : able; }, [] { return Status::Ok(); });
+        process, container, theirs, group, [&] { return able.ok() ? begin() : able; },
+        [&](const Identity& identity) {
+          return order == Order::kFirst ? ReportUser(process, identity, theirs) : Status::Ok();
+        });
   }));
 }
 
@@ -300,6 +314,11 @@ std::string ReadReport(Launched& launched) {
     const ssize_t size = recvmsg(launched.report.get(), &message, MSG_CMSG_CLOEXEC);
     if (size < 0 && errno == EINTR) continue;
     if (size <= 0) return "";
+    if (text[0] == kUserMark) {
+      const auto user = FromRecord<UserReport>({text + 1, static_cast<size_t>(size) - 1});
+      if (user.ok()) launched.user = *user;  // hundreds of groups do not fit
+      continue;
+    }
     const cmsghdr* rights = CMSG_FIRSTHDR(&message);
     if (rights == nullptr) return {text, static_cast<size_t>(size)};
     int terminal = -1;

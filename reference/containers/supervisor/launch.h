@@ -16,6 +16,7 @@ struct Launched {
   Fd input;   // only where the program reads
   Fd output;  // of a terminal: both ways
   Fd errors;
+  UserReport user = {};  // of a container's first program, after ReadReport
 };
 
 // `folder` takes what the container writes. It sees the processes that process `beside` sees; 0: its own alone.

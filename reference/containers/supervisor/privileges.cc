@@ -125,6 +125,11 @@ Result<Identity> Identify(const std::string& user, const std::string& passwd, co
   return identity;
 }
 
+UserReport UserOf(const ProcessSpec& process, const Identity& identity) {
+  const std::vector<gid_t> groups = AllGroups(process, identity);
+  return {identity.user, identity.group, {groups.begin(), groups.end()}};
+}
+
 Status Restrict(const ProcessSpec& process, const Identity& identity) {
   if (Status limited = Limit(process.limits); !limited.ok()) return limited;
   if (Status made = MakeFolders(process.folder); !made.ok() && made.code() != Code::kAlreadyExists) return made;

@@ -17,6 +17,8 @@ struct Identity {
   std::vector<uint32_t> groups = {};  // that /etc/group names the user in
 };
 Result<Identity> Identify(const std::string& user, const std::string& passwd, const std::string& groups);
+// The IDs that Restrict gives the process.
+UserReport UserOf(const ProcessSpec& process, const Identity& identity);
 
 // Limits, folder, user, capabilities and system call filter for the calling process, for good. Its root is the
 // container's already.

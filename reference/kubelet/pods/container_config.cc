@@ -4,12 +4,12 @@
 #include <set>
 #include <utility>
 
-#include "reference/api/quantity.h"
 #include "reference/api/views/pod.h"
 #include "reference/api/views/volume.h"
 #include "reference/base/strings.h"
 #include "reference/kubelet/pods/environment.h"
 #include "reference/kubelet/pods/oom_score.h"
+#include "reference/kubelet/pods/pod_totals.h"
 #include "reference/kubelet/volumes/volume_places.h"
 
 namespace kp::kubelet {
@@ -17,7 +17,6 @@ namespace kp::kubelet {
 using api::ContainerPortView;
 using api::ContainerView;
 using api::PodView;
-using api::Quantity;
 using api::Value;
 using api::VolumeMountView;
 using api::VolumeView;
@@ -145,24 +144,8 @@ Security SecurityOf(const PodView& pod, const ContainerView& container, const No
 
 }  // namespace
 
-// Shares and quota by upstream's formulas (pkg/kubelet/cm); what nobody asked for gets the least share. Where the
-// container has no limit, the pod's holds for it alone, too.
 Resources ResourcesOf(const Value& pod, const Value& container, const NodeFacts& node) {
-  constexpr int64_t kLeastShares = 2;
-  constexpr int64_t kLeastQuota = 1000;
-  const ContainerView spec(container);
-  const Value& limits = spec.Limits();
-  const Value& requests = spec.Requests();
-  const Value& of_all = PodView(pod).Limits();
-  const auto limit = [&](std::string_view name) {
-    return Quantity::OrZero(limits.Has(name) ? limits[name] : of_all[name]);
-  };
-  const int64_t cpu_limit = limit("cpu").MilliValue();
-  const int64_t cpu_request = requests.Has("cpu") ? Quantity::OrZero(requests["cpu"]).MilliValue() : cpu_limit;
-  Resources resources;
-  resources.cpu_shares = std::max(kLeastShares, cpu_request * 1024 / 1000);
-  if (cpu_limit > 0) resources.cpu_quota_micros = std::max(kLeastQuota, cpu_limit * 100);
-  resources.memory_bytes = limit("memory").Value();
+  Resources resources = CgroupSettingsOf(WithInheritedLimits(pod, container));
   resources.oom_score_adjustment = OomScoreAdjustmentOf(pod, container, node.memory_bytes);
   return resources;
 }

@@ -103,11 +103,13 @@ Value ContainerStatusOf(const PodWorker& worker, const ContainerView& container)
   if (!container.VolumeMounts().empty()) status = status.With("volumeMounts", MountStatuses(container));
   if (!state.id.empty()) {
     const bool resizes = state.phase == Phase::kRunning && state.actual_resources;
-    const Value& resources = resizes ? *state.actual_resources : container.Resources();
+    Value resources = resizes ? *state.actual_resources : container.Resources();
+    if (resizes && container.Limits().empty()) resources = resources.Without("limits");  // they are the pod's
     status = status.With("containerID", worker.state().runtime + "://" + state.id)
                  .With("resources", resources.is_null() ? Value::EmptyObject() : resources);
     if (!container.Requests().empty()) status = status.With("allocatedResources", container.Requests());
   }
+  if (!state.user.is_null()) status = status.With("user", state.user);
   if (!state.devices.is_null()) status = status.With("allocatedResourcesStatus", state.devices);
   const Boxed<Termination>& last = now.Has("waiting") && state.exit ? state.exit : state.last;
   if (last) status = status.With("lastState", Obj({{"terminated", TerminatedValue(worker, *last)}}));

@@ -1,7 +1,6 @@
 #include "reference/kubelet/pods/pod_conditions.h"
 
 #include <algorithm>
-#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -86,17 +85,6 @@ Verdict RestartingAll(const PodWorker& worker, const std::string& phase) {
   return {true, "RestartAllContainersStarted", "container exited with restart policy rule"};
 }
 
-// Nothing while all containers run with what the node has given them.
-std::optional<Verdict> ResizeInProgress(const PodWorker& worker) {
-  std::optional<Verdict> resize;
-  for (const auto& [name, state] : worker.state().containers) {
-    if (state.phase != Phase::kRunning || !state.actual_resources) continue;
-    if (!resize || !state.resize_error.empty())
-      resize = Verdict{true, state.resize_error.empty() ? "" : "Error", state.resize_error.str()};
-  }
-  return resize;
-}
-
 class Conditions {
  public:
   // `generation` is that of the pod; 0 where the API counts none.
@@ -174,7 +162,8 @@ Value PodConditions(const PodWorker& worker, const std::string& phase, Init init
   // These two are only there while they hold.
   if (state.resize_trouble)
     conditions.Put(kResizePending, {true, state.resize_trouble->reason, state.resize_trouble->message});
-  if (const auto resize = ResizeInProgress(worker)) conditions.Put(kResizeInProgress, *resize);
+  if (const auto& resize = state.resize_progress)
+    conditions.Put(kResizeInProgress, {true, resize->error.empty() ? "" : "Error", resize->error});
   if (state.disrupted) conditions.Put(kDisrupted, {true, kEndedByKubelet, state.final_message.str()});
   return conditions.All();
 }

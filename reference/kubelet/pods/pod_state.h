@@ -81,9 +81,9 @@ struct ContainerState {
   bool started = false;          // and its startup probe passed
   bool ready = false;
   std::map<std::string, ProbeState> probes;  // "startupProbe", "livenessProbe", "readinessProbe"
-  // What it runs with while that is not what its spec says, and why the change has failed; "" while it is under way.
+  // The resources that it runs with, including inherited limits, while they differ from its spec.
   std::optional<api::Value> actual_resources;
-  BoxedString resize_error;
+  api::Value user;     // as its status reports it; null: not known
   api::Value devices;  // that it has claimed, as its status says it; null: none
 };
 
@@ -91,6 +91,12 @@ struct ContainerState {
 struct ResizeTrouble {
   std::string reason;  // "Infeasible", "Deferred"
   std::string message;
+};
+
+// A resize that the node has accepted, but not yet applied to all cgroups.
+struct ResizeProgress {
+  api::Value totals;  // of the pod before it
+  std::string error;  // of the last attempt
 };
 
 struct PodState {
@@ -107,6 +113,7 @@ struct PodState {
   std::map<std::string, ContainerState, std::less<>> containers{};  // by name, init containers too
   std::optional<Time> stop_deadline;                                // when SIGKILL follows
   Boxed<ResizeTrouble> resize_trouble;
+  Boxed<ResizeProgress> resize_progress;
   bool holds_devices = false;  // drivers have to take some back before the pod has ended
   // Decided for good: "Failed" by deadline or eviction, with why.
   BoxedString final_reason;

@@ -8,6 +8,7 @@
 #include "reference/kubelet/pods/container_status.h"
 #include "reference/kubelet/pods/pod_conditions.h"
 #include "reference/kubelet/pods/pod_ips.h"
+#include "reference/kubelet/pods/pod_totals.h"
 #include "reference/kubelet/pods/resize.h"
 
 namespace kp::kubelet {
@@ -99,6 +100,8 @@ Value PodStatusOf(const PodWorker& worker, const std::string& host_ip, WallTime 
   const PodState& state = worker.state();
   const Init init = InitOf(worker);
   std::string phase = PhaseOf(worker, init);
+  // Source: kubernetes pkg/kubelet/status/status_manager.go, TerminatePod.
+  if (phase == "Pending" && worker.IsTerminating() && worker.AllStopped()) phase = "Failed";
   const Value conditions = PodConditions(worker, phase, init, now);
   // What still runs needs its room on the node: that the pod has ended is reported when nothing does.
   // So is it when others can have its devices: the control plane gives them away then.
@@ -118,6 +121,14 @@ Value PodStatusOf(const PodWorker& worker, const std::string& host_ip, WallTime 
     if (!statuses.empty()) status = status.With(kStatusLists[i], statuses);
   }
   return status;
+}
+
+Value WithTotals(const Value& status, const PodWorker& worker) {
+  const Value allocated = TotalsOf(worker.pod());
+  const auto& resize = worker.state().resize_progress;
+  const Value& actual = resize ? resize->totals : allocated;
+  if (allocated["requests"].is_null() || actual.is_null()) return status;
+  return status.With("allocatedResources", allocated["requests"]).With("resources", actual);
 }
 
 Value PodStatusPatch(const Value& status, const Value& served) {

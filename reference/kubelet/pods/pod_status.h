@@ -12,7 +12,9 @@ namespace kp::kubelet {
 // gives an unchanged status.
 api::Value PodStatusOf(const PodWorker& worker, const std::string& host_ip, WallTime now,
                        const std::string& second_host_ip = "");
-// The same as a strategic merge patch that leaves alone what others have in it (their conditions). `served` is the
+// Adds allocatedResources and resources of the pod as a whole.
+api::Value WithTotals(const api::Value& status, const PodWorker& worker);
+// A status as a strategic merge patch that leaves alone what others have in it (their conditions). `served` is the
 // status that the server has.
 api::Value PodStatusPatch(const api::Value& status, const api::Value& served = api::Value());
 // The kubelet's own status with the conditions of others as the server has them.

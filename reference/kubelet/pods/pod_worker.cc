@@ -254,7 +254,19 @@ void PodWorker::SetActualResources(const std::string& container, const Value& re
   ContainerState& state = At(container);
   if (state.phase != Phase::kRunning) return;
   if (!state.actual_resources) state.actual_resources = resources;
-  state.resize_error.clear();
+}
+
+// Other resources end the back-off. Source: kubernetes pkg/kubelet/kuberuntime/helpers.go, GetBackoffKey.
+void PodWorker::RestartForResources(const std::string& container) {
+  At(container).needs_restart = true;
+  At(container).backoff = Duration(0);
+}
+
+void PodWorker::SetUser(const std::string& container, const std::optional<ContainerUser>& user) {
+  if (!user) return;
+  const Value groups = Value::Array(std::vector<Value>(user->groups.begin(), user->groups.end()));
+  const Value ids = api::Obj({{"uid", user->user}, {"gid", user->group}, {"supplementalGroups", groups}});
+  At(container).user = api::Obj({{"linux", ids}});
 }
 
 }  // namespace kp::kubelet

@@ -74,10 +74,11 @@ class PodWorker {
   // A running container has these instead of what its spec says, until OnResized or its next start.
   void SetActualResources(const std::string& container, const api::Value& resources);
   // It gets what its spec says by being started again.
-  void RestartForResources(const std::string& container) { At(container).needs_restart = true; }
+  void RestartForResources(const std::string& container);
   void OnResized(const std::string& container) { At(container).actual_resources.reset(); }
-  void OnResizeFailed(const std::string& container, const std::string& error) { At(container).resize_error = error; }
+  void SetResizeProgress(Boxed<ResizeProgress> progress) { state_.resize_progress = std::move(progress); }
 
+  void SetUser(const std::string& container, const std::optional<ContainerUser>& user);
   void SetDevices(const std::string& container, api::Value status) { At(container).devices = std::move(status); }
   // From before its drivers are asked for any until they have taken all back.
   void SetHoldsDevices(bool holds) { state_.holds_devices = holds; }

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "reference/api/quantity.h"
 #include "reference/kubelet/pods/container_lists.h"
 
 namespace kp::kubelet {
@@ -67,6 +68,23 @@ ContainerView SpecOf(const PodView& pod, std::string_view name) {
 // Absent and empty resources are the same.
 bool Differ(const Value& a, const Value& b) { return !(a.empty() && b.empty()) && a != b; }
 
+// The totals in the status include the overhead.
+Value WithActualTotals(const Value& pod) {
+  const Value& totals = pod["status"]["resources"];
+  if (totals.empty()) return pod;
+  Value actual = pod;
+  for (const char* part : {"requests", "limits"}) {
+    for (const api::Member& wanted : pod["spec"]["resources"][part].members()) {
+      const std::string_view name = wanted.key.text();
+      const auto has = api::Quantity::OrZero(totals[part][name]) - api::Quantity::OrZero(pod["spec"]["overhead"][name]);
+      if (has == api::Quantity::OrZero(wanted.value)) continue;
+      actual = has.Sign() > 0 ? actual.With({"spec", "resources", part, name}, has.ToString())
+                              : actual.Without({"spec", "resources", part, name});
+    }
+  }
+  return actual;
+}
+
 }  // namespace
 
 void RecoverContainers(const PodView& pod, PodState& state) {
@@ -118,7 +136,7 @@ void AdoptPod(const PodView& pod, const FoundPod& found, PodState& state) {
 }
 
 Value WithActualResources(const Value& pod) {
-  Value actual = pod;
+  Value actual = WithActualTotals(pod);
   for (const auto& [list, statuses] :
        {std::pair("initContainers", "initContainerStatuses"), {"containers", "containerStatuses"}}) {
     const Value containers = actual["spec"][list];

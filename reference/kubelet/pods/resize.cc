@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "reference/api/policy/qos_class.h"
 #include "reference/api/policy/quota_use.h"
+#include "reference/kubelet/pods/pod_totals.h"
 
 namespace kp::kubelet {
 
@@ -21,6 +23,7 @@ std::string NumberOf(const char* resource, const Quantity& amount) {
 }  // namespace
 
 bool HaveSameResources(const Value& pod, const Value& other) {
+  if (pod["spec"]["resources"] != other["spec"]["resources"]) return false;
   return std::ranges::all_of(kLists, [&](const char* list) {
     const auto own = pod["spec"][list].items();
     const auto theirs = other["spec"][list].items();
@@ -30,7 +33,8 @@ bool HaveSameResources(const Value& pod, const Value& other) {
 }
 
 Value WithResourcesOf(const Value& pod, const Value& other) {
-  Value spec = pod["spec"];
+  const Value& shared = other["spec"]["resources"];
+  Value spec = shared.is_null() ? pod["spec"].Without("resources") : pod["spec"].With("resources", shared);
   for (const char* list : kLists) {
     const size_t count = std::min(spec[list].size(), other["spec"][list].size());
     for (size_t i = 0; i < count; ++i) {
@@ -43,10 +47,10 @@ Value WithResourcesOf(const Value& pod, const Value& other) {
 
 std::optional<ResizeTrouble> WhyNotResized(const Value& pod, const std::vector<Value>& others,
                                            const std::map<std::string, std::string>& node_resources) {
-  api::QuotaUse wanted = api::PodUse(pod["spec"], "requests");
+  api::QuotaUse wanted = TotalRequestsOf(pod);
   api::QuotaUse used;
   for (const Value& other : others) {
-    for (const auto& [name, amount] : api::PodUse(other["spec"], "requests")) used[name] += amount;
+    for (const auto& [name, amount] : TotalRequestsOf(other)) used[name] += amount;
   }
   for (const bool alone : {true, false}) {
     for (const char* name : kCompute) {
@@ -62,6 +66,15 @@ std::optional<ResizeTrouble> WhyNotResized(const Value& pod, const std::vector<V
     }
   }
   return std::nullopt;
+}
+
+ResizeRank RankOfResize(const Value& pod, const Value& wanted, WallTime since) {
+  api::QuotaUse before = TotalRequestsOf(pod);
+  api::QuotaUse after = TotalRequestsOf(wanted);
+  return {.grows = std::ranges::any_of(kCompute, [&](const char* name) { return after[name] > before[name]; }),
+          .negated_priority = -pod["spec"]["priority"].AsInt(),
+          .is_burstable = api::QosClassOf(pod["spec"]) != "Guaranteed",
+          .since = since};
 }
 
 ResizeWay WayOfResize(const Value& before, const Value& after) {

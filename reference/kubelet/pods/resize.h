@@ -24,6 +24,17 @@ api::Value WithResourcesOf(const api::Value& pod, const api::Value& other);
 std::optional<ResizeTrouble> WhyNotResized(const api::Value& pod, const std::vector<api::Value>& others,
                                            const std::map<std::string, std::string>& node_resources);
 
+// The order in which a node tries pending resizes, the lowest first.
+struct ResizeRank {
+  bool grows = false;
+  int64_t negated_priority = 0;
+  bool is_burstable = false;
+  WallTime since{};
+
+  auto operator<=>(const ResizeRank&) const = default;
+};
+ResizeRank RankOfResize(const api::Value& pod, const api::Value& wanted, WallTime since);
+
 // What a container needs to get what it has in `after`.
 enum class ResizeWay : unsigned char { kNone, kInPlace, kRestart };
 ResizeWay WayOfResize(const api::Value& before, const api::Value& after);

@@ -183,6 +183,7 @@ void ContainerStarter::OnStarted(const std::string& container, const Result<std:
   if (code == Code::kFailedPrecondition) return Postpone(container, "CreateContainerError", id.status());
   if (id.ok()) {
     worker.OnStarted(container, *id, kubelet.runtime.containers().ImageOf(*id), kubelet.Now());
+    worker.SetUser(container, kubelet.runtime.containers().UserOf(*id));
     kubelet.events.Normal(worker.pod(), "Created", "Created container: " + container);
     kubelet.events.Normal(worker.pod(), "Started", "Started container " + container);
   } else {

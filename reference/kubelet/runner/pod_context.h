@@ -19,6 +19,8 @@ class PodOwner {
   // Of the API object that has the pod's status: its own, or the mirror of a static pod. "": there is none yet.
   virtual std::string UidInApi(const api::Value& pod) const = 0;
   virtual api::Value Node() const = 0;
+  // Tries the pending resizes of all pods, in the order of their rank.
+  virtual void AllocateResizes() = 0;
   virtual void OnImagePulled() = 0;
   // The pod has ended and its object is gone. Destroys its runner.
   virtual void OnEnded(std::string uid) = 0;

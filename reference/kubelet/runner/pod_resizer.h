@@ -3,9 +3,11 @@
 // Source: kubernetes pkg/kubelet/allocation/allocation_manager.go, pkg/kubelet/kuberuntime (doPodResizeAction).
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 
+#include "reference/kubelet/pods/resize.h"
 #include "reference/kubelet/runner/pod_context.h"
 
 namespace kp::kubelet {
@@ -20,16 +22,31 @@ class PodResizer {
   // kubelet may have left a resize that waits.
   void Resume(const api::Value& wanted);
 
+  // Nothing unless a resize waits for the node to accept it.
+  std::optional<ResizeRank> PendingRank() const;
+  // Accepts and begins the pending resize if the node has room for it.
+  void Allocate();
+  // Once all containers have their new resources, gives the pod's cgroup its own. Returns true if that has completed
+  // a resize.
+  bool Finish();
+
  private:
-  void TryLater(const api::Value& wanted, Duration delay);
-  void Resize(const api::ContainerView& before, const api::ContainerView& after);
+  void TryLater(Duration delay);
+  void Plan(const api::Value& before, const api::ContainerView& container);
+  void ApplyAll();
   void Apply(const std::string& container);
   void OnApplied(const std::string& container, const std::string& id, const api::Value& resources,
                  const Status& status);
+  Status LimitPod(const Resources& resources);
+  uint64_t MemoryInUse(const ContainerState& container) const;
   // Reports the error, and tries again later.
-  void Fail(const std::string& container, const std::string& why);
+  void Fail(const std::string& why);
 
   const PodContext& pod_;
+  api::Value pending_;  // the pod with the resources that the node has not accepted yet; else null
+  WallTime pending_since_{};
+  Boxed<Resources> widest_;         // of the pod's cgroup during a resize: enough for the old and the new containers
+  int refusals_ = 0;                // of the final limits of that cgroup
   runtime::Timer wait_;             // for others to go
   runtime::Timer retry_;            // what the runtime has refused
   std::set<std::string> applying_;  // containers that the runtime is changing

@@ -72,6 +72,41 @@ TEST_F(PodResizerTest, AContainerGetsOtherLimitsWhileItRuns) {
   EXPECT_EQ(Trouble("p"), "");
 }
 
+TEST_F(PodResizerTest, ThePodsCgroupGrowsBeforeItsContainersAndShrinksAfterThem) {
+  Run("p", "2");
+  runtime.update_error = Status(Code::kUnavailable, "busy");
+  Resize("p", "3");
+  Pass(1s);
+  EXPECT_EQ(runtime.pod_quotas_micros.back(), 300'000);
+  Resize("p", "1");
+  Pass(1s);
+  EXPECT_EQ(runtime.pod_quotas_micros.back(), 300'000);
+  EXPECT_EQ(Get(kPods, "p")["status"]["resources"], Resources("2"));
+  runtime.update_error = {};
+  EXPECT_TRUE(Until([this] { return Get(kPods, "p")["status"]["resources"] == Resources("1"); }));
+  EXPECT_EQ(runtime.pod_quotas_micros.back(), 100'000);
+}
+
+TEST_F(PodResizerTest, AnErrorOfThePodsCgroupIsReportedAndTriedAgain) {
+  Run("p", "1");
+  runtime.limit_error = Status(Code::kUnavailable, "busy");
+  Resize("p", "2");
+  EXPECT_TRUE(Until([this] { return Condition("p", "PodResizeInProgress") == "Error: busy"; }));
+  runtime.limit_error = {};
+  EXPECT_TRUE(Until([this] { return Has("p") == Resources("2") && Condition("p", "PodResizeInProgress").empty(); }));
+}
+
+TEST_F(PodResizerTest, AppliesAPodLevelResizeThatCameWhileNoKubeletRan) {
+  Add(kPods, PodOnNode("p", {"http"}).With({"spec", "resources"}, Resources("1")));
+  ASSERT_TRUE(Until([this] { return IsReady(Get(kPods, "p")); }));
+  Stop();
+  Patch(kPods, "p", Obj({{"spec", Obj({{"resources", Resources("2")}})}}), "resize");
+  runtime.found = {Running("p")};
+  StartSmall();
+  EXPECT_TRUE(Until([this] { return Get(kPods, "p")["status"]["resources"] == Resources("2"); }));
+  EXPECT_THAT(runtime.calls, Contains("update c-of-p 200000 0"));
+}
+
 TEST_F(PodResizerTest, AContainerStartsAgainWhereItSaysSo) {
   Run("p", "1", Arr({Obj({{"resourceName", "cpu"}, {"restartPolicy", "RestartContainer"}})}));
   Resize("p", "2");

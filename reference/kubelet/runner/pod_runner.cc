@@ -47,6 +47,8 @@ bool PodRunner::NeedsRoom() const {
 
 void PodRunner::Adopt(const FoundPod& found) {
   worker_.Adopt(found);
+  for (const auto& [name, container] : worker_.state().containers)
+    worker_.SetUser(name, context_.runtime.containers().UserOf(container.id));
   worker_.SetHoldsDevices(context_.devices.IsUsedBy(pod_.uid));
   starter_.ShowDevices();
   volumes_.Resume();
@@ -88,8 +90,10 @@ void PodRunner::End(int64_t grace_seconds) {
   LookAgain();
 }
 
-void PodRunner::OnExit(const ContainerExit& exit) {
-  if (worker_.OnExit(exit, context_.Now())) LookAgain();
+bool PodRunner::OnExit(const ContainerExit& exit) {
+  if (!worker_.OnExit(exit, context_.Now())) return false;
+  LookAgain();
+  return true;
 }
 
 void PodRunner::OnSandboxLost(const std::string& id) {
@@ -109,6 +113,7 @@ void PodRunner::Step() {
   std::optional<Time> wake;
   const Clock clock = context_.Now();
   for (const Action& action : worker_.Step(clock, wake)) Perform(action);
+  if (resizer_.Finish()) volumes_.Refresh();
   ReleaseDevices();
   if (wake) wake_.Start(std::max(*wake - clock.now, Duration(0)), [this] { LookAgain(); });
   if (!IsGone()) status_.Write();

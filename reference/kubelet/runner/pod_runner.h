@@ -22,6 +22,7 @@ class PodRunner {
   PodRunner(const Context& context, PodOwner& owner, const api::Value& pod);
 
   const PodWorker& worker() const { return worker_; }
+  PodResizer& resizer() { return resizer_; }
   // Its API object, or its manifest, is gone. It may still be ending.
   bool IsGone() const { return stage_ == Stage::kGone || stage_ == Stage::kOver; }
   // It still needs the room on its node that it has asked for.
@@ -38,7 +39,8 @@ class PodRunner {
   void OnMirror(const api::Value& mirror);
   // Its API object or manifest is gone, and nothing more is reported of it.
   void End(int64_t grace_seconds);
-  void OnExit(const ContainerExit& exit);
+  // Returns false if it is none of the pod's containers.
+  bool OnExit(const ContainerExit& exit);
   void OnSandboxLost(const std::string& id);
   void RefreshVolumes() { volumes_.Refresh(); }
   const std::vector<MeteredVolume>& metered_volumes() const { return volumes_.metered(); }

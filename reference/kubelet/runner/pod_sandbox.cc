@@ -6,6 +6,7 @@
 #include "reference/kubelet/csi/csi_mounts.h"
 #include "reference/kubelet/devices/device_claims.h"
 #include "reference/kubelet/pods/pod_ips.h"
+#include "reference/kubelet/pods/pod_totals.h"
 #include "reference/kubelet/pods/sandbox_config.h"
 
 namespace kp::kubelet {
@@ -64,6 +65,10 @@ void PodSandbox::Isolate(const Result<Sandbox>& sandbox) {
 void PodSandbox::OnAnswer(const Result<Sandbox>& sandbox) {
   if (sandbox.ok()) {
     pod_.worker.OnSandbox(*sandbox);
+    const Status limited =
+        pod_.kubelet.runtime.containers().LimitSandbox(sandbox->id, CgroupSettingsOf(TotalsOf(pod_.worker.pod())));
+    // The node itself may run with less CPU time than the sum of the limits, which cgroup v1 then refuses.
+    if (!limited.ok()) pod_.kubelet.Log(runtime::Severity::kWarning, "pod " + pod_.uid + ": " + limited.message());
   } else {
     OnFailure("FailedCreatePodSandBox", "Failed to create pod sandbox: " + sandbox.status().message());
   }

@@ -14,6 +14,7 @@ using api::Value;
 namespace {
 
 constexpr Duration kWriteRetry = 1s;
+constexpr int kFirstToReportTotals = 36;
 
 }  // namespace
 
@@ -45,8 +46,8 @@ void PodStatusWriter::Write() {
     return;
   }
   const Context& kubelet = pod_.kubelet;
-  const Value status =
-      PodStatusOf(pod_.worker, kubelet.options.node.ip, kubelet.env.Wall(), kubelet.options.node.second_ip);
+  Value status = PodStatusOf(pod_.worker, kubelet.options.node.ip, kubelet.env.Wall(), kubelet.options.node.second_ip);
+  if (kubelet.options.node.release >= kFirstToReportTotals) status = WithTotals(status, pod_.worker);
   const bool is_written = status == written_;
   // One copy of it is enough: there may be many pods.
   pod_.worker.SetPod(pod_.worker.pod().With("status", is_written ? written_ : status));

@@ -164,6 +164,13 @@ struct ContainerUsage {
   uint64_t processes = 0;     // with their threads
 };
 
+// The identity with which a container's first process started.
+struct ContainerUser {
+  int64_t user = 0;
+  int64_t group = 0;
+  std::vector<int64_t> groups;  // including `group`
+};
+
 struct ProbeResult {
   Status status;             // why it failed
   std::string warning = {};  // of one that passed: what is odd about it
@@ -177,6 +184,8 @@ class ContainerService {
   // Pods that run since an earlier kubelet. Called once, before all others.
   virtual void Recover(Completion<std::vector<FoundPod>> done) = 0;
   virtual void RunSandbox(const SandboxConfig& config, Completion<Result<Sandbox>> done) = 0;
+  // Limits all containers of the sandbox together. A runtime that does not manage the pod's cgroup ignores this.
+  virtual Status LimitSandbox(const std::string& /*id*/, const Resources& /*resources*/) { return Status::Ok(); }
   // Kills what still runs in it and removes it.
   virtual void RemoveSandbox(const std::string& id, Completion<Status> done) = 0;
   // A sandbox has ended by itself, with all that ran in it; the exits were reported before.
@@ -187,6 +196,9 @@ class ContainerService {
   // By what the image of a container that was started here is known: "docker.io/library/busybox@sha256:...", or
   // "sha256:..." where no registry gave it. "" for others.
   virtual std::string ImageOf(const std::string& id) const = 0;
+  // Whether it follows supplementalGroupsPolicy and reports the users of containers.
+  virtual bool ReportsUsers() const { return false; }
+  virtual std::optional<ContainerUser> UserOf(const std::string& /*id*/) const { return std::nullopt; }
   // Other limits for one that runs.
   virtual void UpdateContainer(const std::string& id, const Resources& resources, Completion<Status> done) = 0;
   // The signal that it stops at, and SIGKILL after `grace`. The exit is reported by OnExit.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,8 @@ class ServedPods {
   virtual ~ServedPods() = default;
   virtual const std::string& NodeName() const = 0;
   virtual std::vector<RunningPod> ListRunning() const = 0;
+  // The number of containers that have exited since the kubelet's start, by the labels of their metric.
+  virtual std::map<std::string, int64_t> CountExits() const { return {}; }
   // The objects of all that are on the node.
   virtual std::vector<api::Value> ListPods() const = 0;
   // Of the container's present run or the one before.

@@ -5,6 +5,7 @@
 
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
+#include "reference/kubelet/server/node_logs.h"
 #include "reference/metrics/common.h"
 #include "reference/transport/renewable.h"
 #include "reference/wire/certificate_expiry.h"
@@ -14,6 +15,8 @@ namespace kp::kubelet {
 using api::ApiStatus;
 
 namespace {
+
+constexpr int kWellKnownPort = 10250;
 
 api::Value PodListOf(std::vector<api::Value> pods) {
   for (api::Value& pod : pods) pod = pod.Without("apiVersion").Without("kind");
@@ -29,9 +32,30 @@ bool ShowsVolumes(const transport::HttpRequest& request) {
          (request.path == "/stats/summary" && request.Query("only_cpu_and_memory") != "true");
 }
 
-bool AsksForMetrics(const transport::HttpRequest& request) {
-  return request.method == "GET" &&
-         (request.path == "/metrics" || request.path == "/metrics/resource" || request.path == "/metrics/cadvisor");
+// Only the names are known here, as in the list of a container runtime.
+api::Value RunningPodListOf(const std::vector<RunningPod>& running) {
+  std::vector<api::Value> pods;
+  for (const RunningPod& pod : running) {
+    api::Value containers;
+    for (const RunningContainer& each : pod.containers) containers = containers.Append(api::Obj({{"name", each.name}}));
+    pods.push_back(api::Obj({{"metadata", api::Obj({{"name", pod.name}, {"namespace", pod.ns}, {"uid", pod.uid}})},
+                             {"spec", api::Obj({{"containers", containers}})}}));
+  }
+  return PodListOf(std::move(pods));
+}
+
+bool IsRunningPods(std::string_view path) { return path == "/runningpods" || path == "/runningpods/"; }
+
+// The subresources of a Node that each permit the request; none if it is not for a document.
+// Source: https://kubernetes.io/docs/reference/access-authn-authz/kubelet-authn-authz/
+std::vector<std::string> SubresourcesFor(const transport::HttpRequest& request) {
+  const std::string& path = request.path;
+  if (request.method != "GET") return {};
+  if (path == "/metrics" || path == "/metrics/resource" || path == "/metrics/cadvisor") return {"metrics"};
+  if (path == "/stats/summary") return {"stats"};
+  if (path == "/healthz") return {"healthz", "proxy"};
+  if (path == "/pods" || IsRunningPods(path)) return {"pods", "proxy"};
+  return {};
 }
 
 void Refuse(transport::HttpResponder& responder, const ApiStatus& status) {
@@ -52,8 +76,12 @@ Result<std::unique_ptr<Server>> Server::Create(runtime::Env& env, const ServerOp
   std::unique_ptr<Server> server(new Server(env, options, pods));
   Status listening = server->Listen(options.address);
   if (listening.ok() && options.in_node_network) {
-    const Status inside = options.in_node_network(
-        [&](const std::string& host) { return server->Listen(host + ":" + std::to_string(server->port())); });
+    const Status inside = options.in_node_network([&](const std::string& host) {
+      const Status own = server->Listen(host + ":" + std::to_string(server->port()));
+      // Agents in pods often assume this port instead of reading it from the Node.
+      if (!own.ok() || server->port() == kWellKnownPort) return own;
+      return server->Listen(host + ":" + std::to_string(kWellKnownPort));
+    });
     // A pod with the node's network may have the port. The API server does not depend on this one.
     if (!inside.ok()) env.Log(runtime::Severity::kWarning, "kubelet", "pods cannot reach it: " + inside.message());
   }
@@ -108,7 +136,8 @@ int Server::port() const {
 
 void Server::Handle(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder) {
   const bool known = request.peer.verified && request.peer.common_name == options_.client;
-  if (!known && access_ && AsksForMetrics(request)) return ServeMetrics(request, responder);
+  if (!known && access_ && !SubresourcesFor(request).empty())
+    return ServeIfAllowed(request, responder, SubresourcesFor(request));
   ApiStatus status = ApiStatus::PathNotFound();
   bool in_words = false;
   if (!known) {
@@ -123,6 +152,8 @@ void Server::Handle(const transport::HttpRequest& request, const std::shared_ptr
         alive_.Wrap([this, path = request.path, responder] { (void)SendDocument(path, *responder); }));
   } else if (SendDocument(request.path, *responder)) {
     return;
+  } else if (request.path.starts_with("/logs/")) {
+    return SendNodeLog(env_.disk(), pods_, request.path, *responder);
   } else if (request.path.starts_with("/containerLogs/")) {
     status = SendLog(request, responder);
     in_words = true;
@@ -133,17 +164,21 @@ void Server::Handle(const transport::HttpRequest& request, const std::shared_ptr
   Refuse(*responder, status);
 }
 
-void Server::ServeMetrics(const transport::HttpRequest& request,
-                          const std::shared_ptr<transport::HttpResponder>& responder) {
+void Server::ServeIfAllowed(const transport::HttpRequest& request,
+                            const std::shared_ptr<transport::HttpResponder>& responder,
+                            std::vector<std::string> subresources) {
   const bool is_anonymous = !request.peer.verified && request.headers.Get("authorization").empty();
   if (is_anonymous) return Refuse(*responder, ApiStatus::Unauthorized());
-  const auto send = alive_.Wrap([this, path = request.path, responder] { (void)SendDocument(path, *responder); });
-  access_->Check(
-      request, metrics::ReadingNodeMetrics(pods_.NodeName()),
-      [this, send = std::function<void()>(send), measures = ShowsVolumes(request), responder](const ApiStatus& status) {
-        if (!status.ok()) return Refuse(*responder, status);
-        measures ? pods_.MeasureVolumes(send) : send();
-      });
+  const api::Value wanted =
+      metrics::ReadingNodeMetrics(pods_.NodeName()).With({"resourceAttributes", "subresource"}, subresources.front());
+  subresources.erase(subresources.begin());
+  access_->Check(request, wanted, [this, request, responder, subresources](const ApiStatus& status) {
+    if (status.code() == 403 && !subresources.empty()) return ServeIfAllowed(request, responder, subresources);
+    if (!status.ok()) return Refuse(*responder, status);
+    const std::function<void()> send =
+        alive_.Wrap([this, path = request.path, responder] { (void)SendDocument(path, *responder); });
+    ShowsVolumes(request) ? pods_.MeasureVolumes(send) : send();
+  });
 }
 
 // Source: kubernetes v1.37.0 cmd/kubelet/app/server.go and pkg/kubelet/certificate/kubelet.go, which have the times to
@@ -170,6 +205,7 @@ bool Server::SendDocument(const std::string& path, transport::HttpResponder& res
   constexpr char kJson[] = "application/json";
   if (path == "/healthz") return send("text/plain; charset=utf-8", "ok");
   if (path == "/pods") return send(kJson, api::ToJson(PodListOf(pods_.ListPods())));
+  if (IsRunningPods(path)) return send(kJson, api::ToJson(RunningPodListOf(pods_.ListRunning())));
   if (path == "/stats/summary") return send(kJson, api::ToJson(stats_.Summary()));
   if (path == "/metrics") return send(metrics::kContentType, Metrics());
   // The second has the containers' part of the first, and much more upstream.

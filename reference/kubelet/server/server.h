@@ -1,5 +1,6 @@
 // The port of a kubelet, for its apiserver: /healthz, /pods, /containerLogs/NAMESPACE/POD/CONTAINER, and what
-// streaming.h and stats.h know. Others get /metrics alone, if they may get nodes/metrics.
+// streaming.h and stats.h know. Other clients get the documents whose subresource of the Node they may get, but no logs
+// or streams.
 #pragma once
 
 #include <functional>
@@ -42,7 +43,7 @@ class Server {
   int port() const;
   // Connections that are open go on.
   Status RenewCertificate(const wire::Credential& credential);
-  // `client` is asked about others who want metrics. Until then they are refused.
+  // `client` is asked about other clients. Until then they are refused.
   void Delegate(client::KubeClient& client) { access_.emplace(&client, &client); }
   // For the metric of how long it is valid.
   void NoteClientCertificate(std::string pem) { client_certificate_ = std::move(pem); }
@@ -53,7 +54,9 @@ class Server {
   Status Listen(const std::string& address);
   Status Open(const std::string& address, Shows shows);
   void Handle(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder);
-  void ServeMetrics(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder);
+  // Sends the document if the client may get one of these subresources of the Node.
+  void ServeIfAllowed(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder,
+                      std::vector<std::string> subresources);
   std::string Metrics() const;
   // A document that is whole at once; false when the path is none of one.
   bool SendDocument(const std::string& path, transport::HttpResponder& responder);

@@ -198,6 +198,8 @@ std::string Stats::Metrics() const {
   page.Gauge("kubelet_running_pods", "Pods with a running container.").Add(running.size());
   page.Gauge("kubelet_running_containers", "Containers by their state.")
       .Add(count, Labels({{"container_state", "running"}}));
+  page.Counter("kubelet_terminated_containers_total", "Containers that have exited.");
+  for (const auto& [labels, exits] : pods_.CountExits()) page.Add(exits, labels);
   WriteVolumeMetrics(page, running);
   return page.Take();
 }

@@ -84,7 +84,8 @@ Script ScriptOf(const ContainerConfig& config) {
 std::shared_ptr<const ContainerConfig> Reduced(const ContainerConfig& config) {
   const auto part = [](auto& c) {
     return std::tie(c.name, c.image, c.command, c.args, c.beside, c.message_path, c.message_from_log,
-                    c.resources.memory_bytes, c.resources.cpu_quota_micros);
+                    c.resources.memory_bytes, c.resources.cpu_quota_micros, c.security.user, c.security.group,
+                    c.security.groups);
   };
   ContainerConfig reduced;
   part(reduced) = part(config);
@@ -324,6 +325,7 @@ void SimRuntime::StartContainer(const ContainerConfig& config, Completion<Result
                            ? std::make_shared<const ContainerConfig>(WithFiles(sandbox->second, config))
                            : Reduced(config);
     container.conduct = ConductOf(config, plan);
+    WatchPodMemory(id);
     has_had_lookers_ |= container.uses_files || !container.sought().empty();
     if (plan.load != nullptr) container.share = std::make_shared<LoadShare>(env_, plan.load);
     if (!log_folder_.empty() && !container.script().output.empty()) {

@@ -65,6 +65,7 @@ class SimRuntime : public ContainerRuntime,
   NodeRoom MeasureNode(const NodeSize& size) const override;
   void Recover(Completion<std::vector<FoundPod>> done) override;
   void RunSandbox(const SandboxConfig& config, Completion<Result<Sandbox>> done) override;
+  Status LimitSandbox(const std::string& id, const Resources& resources) override;
   void RemoveSandbox(const std::string& id, Completion<Status> done) override;
   void HasImage(const std::string& image, Completion<bool> done) override;
   void ListImages(Completion<std::vector<NodeImage>> done) override;
@@ -72,6 +73,9 @@ class SimRuntime : public ContainerRuntime,
   void RemoveUnused(std::function<void()> done) override;
   void StartContainer(const ContainerConfig& config, Completion<Result<std::string>> done) override;
   std::string ImageOf(const std::string& id) const override;
+  bool ReportsUsers() const override { return true; }
+  // Images have no content here, so this is known only if the pod names both the user and the group.
+  std::optional<ContainerUser> UserOf(const std::string& id) const override;
   void UpdateContainer(const std::string&, const Resources&, Completion<Status> done) override {
     env_.Post([done = std::move(done)] { done(Status::Ok()); });  // it uses nothing
   }
@@ -150,6 +154,8 @@ class SimRuntime : public ContainerRuntime,
   void Exit(const std::string& id, int code, std::string reason);
   std::unique_ptr<Program> RunIn(Container& container, const ProgramConfig& config, ProgramHandler& handler);
   static void EndPrograms(const Container& container);
+  // Kills the container once its program has taken more memory than the others in its pod have left.
+  void WatchPodMemory(const std::string& id);
   // In sim_runtime_faults.cc.
   void ApplyFaults();
   void Apply(const std::shared_ptr<PodFault>& fault);
@@ -174,6 +180,7 @@ class SimRuntime : public ContainerRuntime,
     std::string hostname = {};
     BoxedString second_address = {};
     std::shared_ptr<const std::string> resolv_conf = {};  // until a container needs the file
+    int64_t memory_limit_bytes = 0;                       // 0: none
   };
   std::map<std::string, Pod> sandboxes_;  // by id
   SimFiles files_;

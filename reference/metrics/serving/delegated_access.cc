@@ -33,7 +33,8 @@ std::string_view BearerTokenOf(const transport::HttpRequest& request) {
 
 ApiStatus ForbiddenTo(const Value& user, const Value& wanted) {
   const Value& path = wanted["nonResourceAttributes"]["path"];
-  const std::string what = path.is_null() ? "resource \"nodes/metrics\"" : "path " + Quote(path.AsString());
+  const std::string resource = "nodes/" + wanted["resourceAttributes"]["subresource"].str();
+  const std::string what = path.is_null() ? "resource " + Quote(resource) : "path " + Quote(path.AsString());
   return {403, "Forbidden", "forbidden: User " + Quote(user["username"].AsString()) + " cannot get " + what};
 }
 
