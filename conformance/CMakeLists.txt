@@ -29,7 +29,9 @@ kp_test(conformance/policies BUSY NOT_RUN 3 COMMAND ${conform} --out policies
 kp_test(conformance/dual-stack BUSY NOT_RUN 3 COMMAND ${conform} --ip-family dual --out dual-stack
         --id services/dual-stack/pods-reach-each-other-by-both-families,services/policies/keep-clients-out-in-both-families)
 kp_test(conformance/memory-limit BUSY NOT_RUN 3 COMMAND ${conform} --out memory-limit
-        --id pods/limits/memory-ends-a-container,pods/status/of-a-running-pod)
+        --id pods/limits/memory-ends-a-container,pods/limits/pod-level-memory-is-shared,pods/status/of-a-running-pod)
+kp_test(conformance/containers-inside BUSY NOT_RUN 3 COMMAND ${conform} --out containers-inside
+        --id pods/kernel/dev-has-the-default-devices-and-links,pods/security/status-reports-the-user)
 # The job that users run, on a cluster without any component of ours.
 kp_script_test(conformance/kubeadm releases/kubeadm_test.py ALONE PEERS TIMEOUT 10800)
 # Kubernetes's own tests, on the bundled cluster. The first run builds them.

@@ -23,10 +23,9 @@ constexpr std::pair<std::string_view, Basis> kSites[] = {
 
 // Specifications and conventions that are published as a file in a GitHub repository.
 constexpr std::pair<std::string_view, std::string_view> kSpecifications[] = {
-    {"cncf-tags/container-device-interface", "SPEC.md"},
-    {"container-storage-interface/spec", "spec.md"},
-    {"kubernetes/community", "api-conventions.md"},
-    {"kubernetes/dns", "specification.md"},
+    {"cncf-tags/container-device-interface", "SPEC.md"}, {"container-storage-interface/spec", "spec.md"},
+    {"kubernetes/community", "api-conventions.md"},      {"kubernetes/dns", "specification.md"},
+    {"opencontainers/runtime-spec", "config-linux.md"},  {"opencontainers/runtime-spec", "runtime-linux.md"},
 };
 
 // "v1" or "v1beta2".

@@ -630,3 +630,37 @@
   in: reference/kubelet/pods/service_environment.cc
   replace: pod.Spec()["enableServiceLinks"].AsBool(true)
   with: "true"
+- name: kubelet-hides-the-user
+  breaks: a container's status lacks its user
+  by: [pods/security/status-reports-the-user]
+  in: reference/kubelet/pods/container_status.cc
+  replace: '!state.user.is_null()'
+  with: 'false'
+- name: deleted-pods-stay-pending
+  breaks: a pod that is deleted before it has started gets no terminal phase
+  by: [pods/deletion/of-a-pod-that-cannot-start-ends-in-failed]
+  in: reference/kubelet/pods/pod_status.cc
+  replace: 'phase == "Pending" && worker.IsTerminating()'
+  with: 'false'
+- name: kubelet-lists-pods-for-health-checkers
+  breaks: the permission for nodes/healthz also shows a kubelet's pods
+  by: [monitoring/access/each-kubelet-path-has-its-subresource]
+  in: reference/kubelet/server/server.cc
+  replace: '{"pods", "proxy"}'
+  with: '{"pods", "healthz", "proxy"}'
+- name: kubelet-waits-for-an-absent-device-driver
+  breaks: a pod whose DRA driver is absent stays Terminating
+  by: [pods/deletion/does-not-wait-for-an-absent-device-driver]
+  in: reference/kubelet/devices/device_claims.cc
+  changes:
+    - replace: failed.ok() && need_ == Need::kAlways
+      with: 'false'
+    - function: void DeviceClaims::AskToUnprepare
+      replace: need_ == Need::kAlways
+      with: 'true'
+- name: kubelet-counts-exits-without-their-code
+  breaks: the metric of terminated containers has the exit code 0 for all
+  by: [monitoring/kubelet/counts-terminated-containers]
+  in: reference/kubelet/node_pods.cc
+  replace: std::to_string(exit.exit_code)
+  with: std::to_string(0)

@@ -47,3 +47,50 @@
   in: reference/kubelet/runner/container_starter.cc
   replace: if (images.empty()) return Mount(container, sources);
   with: return Mount(container, sources);
+- name: resize-drops-pod-level-resources
+  breaks: a resize of pod-level resources succeeds without changing them
+  by: [pods/resize/pod-level-resources-are-applied]
+  in: reference/apiserver/kinds/core/pod/pod_resize.cc
+  replace: 'WithPodLevelOf(pod["spec"], other["spec"])'
+  with: 'pod["spec"]'
+- name: resize-may-remove-pod-level-limits
+  breaks: a resize can remove a pod-level limit
+  by: [pods/resize/pod-level-resources-are-validated]
+  in: reference/apiserver/kinds/core/pod/pod_resize.cc
+  replace: 'CheckKept(resources, before, "pod-level resource");'
+- name: resize-gives-no-default-requests
+  breaks: a limit that a resize adds gets no request
+  by: [pods/resize/requests-default-to-new-limits]
+  in: reference/apiserver/kinds/core/pod/pod_resize.cc
+  replace: 'WithRequestsFromLimits(pod["spec"])'
+  with: 'pod["spec"]'
+- name: resize-ignores-inherited-limits
+  breaks: a container keeps the pod-level limit that it started with
+  by: [pods/resize/pod-level-resources-are-applied]
+  in: reference/kubelet/runner/pod_resizer.cc
+  replace: 'WithInheritedLimits(before, container.value())'
+  with: 'WithInheritedLimits(worker.pod(), container.value())'
+- name: resize-refuses-init-containers
+  breaks: the resources of an init container cannot be changed
+  by: [pods/resize/init-containers-run-on]
+  in: reference/apiserver/kinds/older_rules.cc
+  replace: 'kind.today != nullptr && kind.release < 36 && causes.empty()'
+  with: 'causes.empty()'
+- name: deferred-resizes-ignore-priority
+  breaks: deferred resizes are accepted without regard to the pods' priority
+  by: [pods/resize/deferred-ones-go-by-priority-and-age]
+  in: reference/kubelet/pods/resize.cc
+  replace: '-pod["spec"]["priority"].AsInt()'
+  with: '0'
+- name: pod-level-limits-have-no-default
+  breaks: the containers' limits do not add up to a pod-level limit
+  by: [pods/resources/pod-level-defaults-come-from-the-containers]
+  in: reference/apiserver/kinds/core/pod/pod_defaults.cc
+  replace: '!EachContainerLimits(spec, name)'
+  with: 'true'
+- name: pod-cgroup-has-no-limits
+  breaks: each container may use the whole pod-level limit
+  by: [pods/limits/pod-level-memory-is-shared]
+  in: reference/kubelet/runner/pod_sandbox.cc
+  replace: 'CgroupSettingsOf(TotalsOf(pod_.worker.pod()))'
+  with: 'Resources()'

@@ -59,3 +59,23 @@
   then: kubelet_certificate_manager_client_ttl_seconds always reports the remaining lifetime of the current certificate
   needs: [nodes>=1, joining-node, fast-time, metrics-ports]
   runs_on: [sim]
+
+- id: monitoring/access/each-kubelet-path-has-its-subresource
+  level: must
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/server/auth.go"]
+  since: "1.33"
+  given: ServiceAccounts that may each get one subresource of nodes
+  when: they request /healthz, /pods, /runningpods/, /stats/summary and /metrics from a kubelet
+  then: each path is allowed by its own subresource, the first three also by nodes/proxy, and all other requests get 403
+  needs: [nodes>=1, identities, metrics-ports]
+  runs_on: [sim]
+
+- id: monitoring/kubelet/counts-terminated-containers
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/status/status_manager.go"]
+  since: "1.37"
+  given: a pod with an init container and a container
+  when: both have exited
+  then: kubelet_terminated_containers_total counts each with its type, exit code and reason
+  needs: [nodes>=1, metrics-ports]
+  runs_on: [sim]

@@ -58,3 +58,32 @@
   when: one is added through the resize subresource
   then: the request is rejected with 422
   runs_on: [sim, process, remote]
+
+- id: pods/resize/deferred-ones-go-by-priority-and-age
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/allocation/allocation_manager.go"]
+  since: "1.34"
+  given: three pods on one node with deferred resizes, of which only one fits at a time
+  when: room becomes free three times
+  then: the pod with the highest priority is resized first, and then the one that has waited longest
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
+
+- id: pods/resize/init-containers-run-on
+  level: must
+  source: ["UP:RESIZE-ACTION"]
+  since: "1.36"
+  given: a running init container that is not a sidecar
+  when: its requests are increased through the resize subresource
+  then: its status reports the new requests, and it is not restarted
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
+
+- id: pods/resize/requests-default-to-new-limits
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/v1/defaults.go"]
+  since: "1.33"
+  given: a container without a CPU request
+  when: a CPU limit is added through the resize subresource
+  then: the CPU request defaults to that limit
+  runs_on: [sim, process, remote]

@@ -27,7 +27,8 @@ constexpr Bearing kBearings[] = {
      "config/quota/follows-the-life-of-pods- config/quota/takes-a-pod- pods/kernel/sure-pods- pods/resources/class- "
      "scheduling/score/counts-the-sidecars- scheduling/score/spreads- validation/pods/qos-class- "
      "validation/pods/resources-of-the-pod"},
-    {"resources", "pods/environment/shows-resources- pods/files/tell-names- pods/resize/ pods/resources/"},
+    {"resources",
+     "pods/environment/shows-resources- pods/files/tell-names- pods/limits/pod-level- pods/resize/ pods/resources/"},
     {"resources overhead sidecar", "scheduling/", "Insufficient "},
     {"sidecar",
      "api/representation/lists-as-tables batch/job/adds-up-the-restarts- batch/job/gives-the-index- "

@@ -177,6 +177,40 @@ BEHAVIOUR("monitoring/access/kubelets-need-permission-for-their-node") {
   });
 }
 
+BEHAVIOUR("monitoring/access/each-kubelet-path-has-its-subresource") {
+  const std::pair<std::string, std::vector<std::string>> grants[] = {{"healthz", {"/healthz"}},
+                                                                     {"pods", {"/pods", "/runningpods/"}},
+                                                                     {"stats", {"/stats/summary"}},
+                                                                     {"metrics", {"/metrics"}},
+                                                                     {"configz", {}},
+                                                                     {"proxy", {"/healthz", "/pods", "/runningpods/"}}};
+  for (const auto& [subresource, allowed] : grants) {
+    const std::string name = t.UniqueName(subresource);
+    t.MustCreate(client::kServiceAccounts, Named(name));
+    t.MustCreate(client::kClusterRoles,
+                 Role("ClusterRole", name, Arr({Rule({"get"}, {""}, {"nodes/" + subresource})})));
+    const Value subjects = Arr({AccountSubject(t.ns(), name)});
+    t.MustCreate(client::kClusterRoleBindings, Binding("ClusterRoleBinding", name, "ClusterRole", name, subjects));
+    const Identity account{.bearer_token = RequestToken(t, name)["status"]["token"].str()};
+    for (const std::string path : {"/healthz", "/pods", "/runningpods/", "/stats/summary", "/metrics"}) {
+      const int status = std::ranges::count(allowed, path) > 0 ? 200 : 403;
+      t.Eventually(path + " answers " + std::to_string(status) + " with nodes/" + subresource,
+                   [&] { return Scrape(t, "kubelet-node-1", account, path).status == status; });
+    }
+  }
+}
+
+BEHAVIOUR("monitoring/kubelet/counts-terminated-containers") {
+  t.Once([&] {
+    const Value pod = WithPolicy(PodOf("p", {Container("c", {"exit", "139"})}), "Never");
+    t.MustCreate(kPods, pod.With({"spec", "initContainers"}, Arr({Container("first", {"exit", "0"})})));
+    const std::string kubelet = "kubelet-" + AwaitPhase(t, "p", "Failed")["spec"]["nodeName"].str();
+    constexpr std::string_view kName = "kubelet_terminated_containers_total";
+    AwaitSum(t, kubelet, kName, {R"(container_type="container")", R"(exit_code="139")", R"(reason="Error")"}, 1);
+    AwaitSum(t, kubelet, kName, {R"(container_type="init_container")", R"(exit_code="0")"}, 1);
+  });
+}
+
 BEHAVIOUR("monitoring/kubelet/reports-when-its-certificate-expires") {
   const std::string kubelet = "kubelet-node-" + std::to_string(t.cluster().nodes());
   t.Once([&] {

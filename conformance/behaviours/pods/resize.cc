@@ -1,6 +1,7 @@
 // Other resources for pods that run: what their containers get, and what the pod says meanwhile.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/pods/pods.h"
+#include "conformance/behaviours/scheduling/priority_class.h"
 #include "reference/api/quantity.h"
 
 namespace kp::conformance {
@@ -111,6 +112,47 @@ BEHAVIOUR("pods/resize/waits-for-room") {
                      [](const Value& now) { return ConditionOf(now, kPending)["reason"].AsString() == "Deferred"; });
   t.MustDelete(kPods, "other");
   AwaitResources(t, "p", Requests(half, "16Mi"));
+}
+
+BEHAVIOUR("pods/resize/deferred-ones-go-by-priority-and-age") {
+  KeepOwnRequests(t);
+  t.KeepContainersAlive();
+  t.MustCreate(kPods, Resizable("older", "10m"));
+  const Value older = AwaitReadyPod(t, "older");
+  if (older["spec"]["priority"].AsInt() != 0) t.NotApplicable("the cluster gives pods a priority");
+  const std::string node = older["spec"]["nodeName"].str();
+  const Value cpu = t.MustGet(kNodes, node)["status"]["allocatable"]["cpu"];
+  const std::string most = std::to_string(api::Quantity::OrZero(cpu).MilliValue() * 51 / 100) + "m";
+  const std::string priority_class = MustCreatePriorityClass(t, 1);
+  for (const Value& pod : {Resizable("holder", most), Resizable("newer", "10m"),
+                           Resizable("important", "10m").With({"spec", "priorityClassName"}, priority_class)}) {
+    t.MustCreate(kPods, pod.With({"spec", "nodeName"}, node));
+    AwaitReadyPod(t, NameOf(pod));
+  }
+  for (const std::string name : {"older", "newer", "important"}) {
+    Resize(t, name, Requests(most, "16Mi"));
+    t.EventuallyObject(kPods, name, "the resize is deferred",
+                       [](const Value& now) { return ConditionOf(now, kPending)["reason"].AsString() == "Deferred"; });
+    t.Sleep(1s);  // the precision of the condition's time
+  }
+  for (const auto& [leaving, next] : {std::pair("holder", "important"), {"important", "older"}, {"older", "newer"}}) {
+    t.MustDelete(kPods, leaving);
+    AwaitResources(t, next, Requests(most, "16Mi"));
+  }
+}
+
+BEHAVIOUR("pods/resize/init-containers-run-on") {
+  KeepOwnRequests(t);
+  t.KeepContainersAlive();
+  const Value init = Container("c", {"sleep"}).With("resources", Requests("10m", "16Mi"));
+  t.MustCreate(kPods, PodOf("p", {Container("app")}).With({"spec", "initContainers"}, Arr({init})));
+  t.EventuallyObject(
+      kPods, "p", "the init container runs",
+      [](const Value& now) { return StatusOf(now, "c")["state"].Has("running"); }, 60s);
+  const Value wanted = Requests("20m", "24Mi");
+  const Value patch = Value().With({"spec", "initContainers"}, Arr({Obj({{"name", "c"}, {"resources", wanted}})}));
+  t.Must(t.Patch(kPods, "p", PatchType::kStrategic, patch, "resize"), "resize");
+  t.ExpectEq(RestartsOf(AwaitResources(t, "p", wanted), "c"), 0, "restarts");
 }
 
 BEHAVIOUR("pods/resize/is-a-generation-of-the-pod") {

@@ -84,6 +84,14 @@ BEHAVIOUR("pods/resize/replaces-the-resources-alone") {
                   "Pod QOS Class may not change");
 }
 
+BEHAVIOUR("pods/resize/requests-default-to-new-limits") {
+  t.LeaveAlone(PodAspect::kResources);
+  t.MustCreate(kPods,
+               IdlePod("p").With({"spec", "containers"}, Arr({Sized("c", R"({"requests": {"memory": "20Mi"}})")})));
+  const Value pod = t.Must(ResizeOf(t, "c", R"({"limits": {"cpu": "30m"}})"), "add a limit");
+  t.ExpectEq(ContainerOf(pod, "c")["resources"]["requests"]["cpu"], "30m", "the CPU request");
+}
+
 BEHAVIOUR("pods/resize/is-refused-for-windows") {
   const Value pod = IdlePod("p").With({"spec", "containers"}, Arr({Sized("c", R"({"requests": {"cpu": "20m"}})")}));
   t.MustCreate(kPods, pod.With({"spec", "os", "name"}, "windows"));

@@ -1,4 +1,5 @@
 // Whom the programs of a pod run as, and what they may do.
+#include <algorithm>
 #include <cstdlib>
 
 #include "conformance/behaviour.h"
@@ -52,6 +53,25 @@ BEHAVIOUR("pods/security/withholds-privileges") {
                                 .With("securityContext", Obj({{"readOnlyRootFilesystem", read_only}}));
     t.MustCreate(kPods, WithPolicy(PodOf(name, {container}), "Never"));
     AwaitPhase(t, name, read_only ? "Failed" : "Succeeded");
+  }
+}
+
+BEHAVIOUR("pods/security/status-reports-the-user") {
+  t.KeepContainersAlive();
+  const Value context =
+      Obj({{"runAsUser", 1001}, {"runAsGroup", 2002}, {"supplementalGroups", Arr({3003})}, {"fsGroup", 4004}});
+  t.MustCreate(kPods, Pod("p").With({"spec", "securityContext"}, context));
+  const Value pod = AwaitReadyPod(t, "p");
+  const Value node = t.MustGet(client::kNodes, pod["spec"]["nodeName"].str());
+  if (!node["status"]["features"]["supplementalGroupsPolicy"].AsBool()) {
+    t.NotApplicable("the node's container runtime does not support supplementalGroupsPolicy");
+  }
+  const Value& user = StatusOf(pod, "c")["user"]["linux"];
+  t.ExpectEq(user["uid"], 1001, "user.linux.uid");
+  t.ExpectEq(user["gid"], 2002, "user.linux.gid");
+  for (const int group : {3003, 4004}) {
+    t.Expect(std::ranges::count(user["supplementalGroups"].items(), Value(group)) > 0,
+             "supplementalGroups has " + std::to_string(group));
   }
 }
 
