@@ -30,6 +30,7 @@ class Suite(NamedTuple):
         """Without the number of schedulable nodes, all tests that need two of them skip themselves."""
         return ["env", f"KUBE_TEST_REPO_LIST={self.images}/registries.yaml", f"{self.programs}/ginkgo", "--no-color",
                 "--silence-skips", "--timeout=8h", f"--output-dir={out}", f"--json-report={REPORT}", *self.flags,
+                "--output-interceptor-mode=none",  # or the log would lack the reason for a crash
                 *focus_flags(specs), f"{self.programs}/e2e.test", "--", "--provider=skeleton", f"--num-nodes={nodes}",
                 f"--kubectl-path={self.programs}/kubectl", "--disable-log-dump", "--dump-logs-on-failure=false"]
 
@@ -41,6 +42,7 @@ def run_logged(command: list[str], out: Path) -> None:
 
 def run_on_bundled(suite: Suite, specs: list[Spec], out: Path, mutant: str | None) -> None:
     up = [suite.kubeproof, *(["--mutant", mutant] if mutant else []), "up", f"--nodes={NODES}", "--real-containers",
+          "--ingress=false",  # a test assumes that there is no default IngressClass
           "--", *suite.command(specs, out, NODES)]
     confined = [str(CONFINE), "--keep", str(out), "sh", "-c", IMPORT_AND_RUN, suite.kubeproof, str(suite.images)]
     run_logged(confined + up, out)

@@ -18,6 +18,8 @@ left-out:
     tests: [CSI Mock, '\[Driver: (csi-hostpath|nfs|nfs3|iscsi)\]', MutableCSINodeAllocatableCount, PersistentVolumes NFS,
             '\[Feature:(Volumes|VolumeSnapshotDataSource|VolumeAttributesClass|StorageCapacityScoring|Flexvolumes)\]',
             '\[Feature:DynamicResourceAllocation\]', Dynamic Provisioning, Volume metrics]
+  - reason: need the image of a database
+    tests: [StatefulSet Deploy clustered applications]
   - reason: need an add-on that kubeadm lacks, or the internet
     tests: ['\[Feature:(HPA|NetworkPolicy|NodeProblemDetector|Networking-DNS|Networking-IPv4|Networking-IPv6)\]']
   - reason: need block devices or a security module of the machine

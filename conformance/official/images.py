@@ -132,6 +132,7 @@ class Substitutes:
             "distroless-iptables": Image([tools], {"Cmd": ["sh"]}),
             "etcd": Image([self.program(releases.etcd(), "usr/local/bin/etcd")], {"Cmd": ["/usr/local/bin/etcd"]}),
             "glibc-dns-testing": Image([tools], {"Cmd": ["sh"]}),
+            "hostpathplugin": Image([busybox], {"Cmd": ["sh"]}),  # the DRA tests of the control plane use its shell
             "ipc-utils": Image([tools], {"Cmd": ["sh"]}),
             "nginx": Image([tools], {"Cmd": ["nginx"], "StopSignal": "SIGQUIT"}),
             "nonewprivs": Image([busybox, self.program(self.programs / "nonewprivs", "bin/nnp", 0o4755)],

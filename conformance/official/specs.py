@@ -45,7 +45,8 @@ def spec_of(report: dict[str, Any]) -> Spec:
 
 def read_report(path: Path) -> list[Spec]:
     """Returns the tests of a report of Ginkgo, without its steps for the whole suite."""
-    reports = json.loads(path.read_text(encoding="utf-8"))[0]["SpecReports"] or []
+    suites = json.loads(path.read_text(encoding="utf-8"))  # there is none if a process of the tests has crashed
+    reports = [report for suite in suites for report in suite["SpecReports"] or []]
     return [spec_of(report) for report in reports if report["LeafNodeType"] == "It"]
 
 

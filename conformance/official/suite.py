@@ -99,9 +99,9 @@ def run_tests(specs: list[Spec], programs: Path, options: argparse.Namespace) ->
 
 def results_of(specs: list[Spec], report: Path) -> list[Spec]:
     """Ginkgo also calls a test skipped if it has never started it, but only a test that skips itself says why."""
-    if not report.exists():
-        print(f"the tests have written no report; see {report.with_name('log')}")
     reported = read_report(report) if report.exists() else []
+    if not reported:
+        print(f"the tests have written no report; see {report.with_name('log')}")
     ended = {spec.name: spec for spec in reported if spec.state != "skipped" or spec.message}
     return [ended.get(spec.name, spec._replace(state="not run")) for spec in specs]
 
