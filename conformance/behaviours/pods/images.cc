@@ -25,10 +25,10 @@ std::string QualifiedImage() {
 
 // A pod with this policy, on a node that has run its image already. `image` is a name of the test image.
 void CreateWhereTheImageIs(Context& t, const std::string& policy, const std::string& image) {
-  t.MustCreate(kPods, Pod("first"));
+  const Value container = Container("c").With("image", image);
+  t.MustCreate(kPods, PodOf("first", {container}));
   const Value node = AwaitReadyPod(t, "first")["spec"]["nodeName"];
-  const Value container = Pod("p")["spec"]["containers"][0].With("image", image).With("imagePullPolicy", policy);
-  t.MustCreate(kPods, PodOf("p", {container}).With({"spec", "nodeName"}, node));
+  t.MustCreate(kPods, PodOf("p", {container.With("imagePullPolicy", policy)}).With({"spec", "nodeName"}, node));
 }
 
 // Another name of the test image: nodes need no second one.
