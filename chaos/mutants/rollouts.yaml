@@ -187,3 +187,9 @@
   in: reference/proxy/proxy.cc
   replace: slices.push_back(slices_.Get(own->second));
   with: 'slices = {slices_.Get(own->second)};'
+- name: replicaset-counts-no-terminating-pods
+  breaks: status.terminatingReplicas is always 0
+  by: [apps/deployment/counts-terminating-pods]
+  in: reference/controllers/replicaset.cc
+  replace: claimed->size() - pods.size()
+  with: "0"

@@ -146,3 +146,12 @@
   when: a user adds a label, and then an annotation
   then: only the user's annotation increases metadata.generation
   runs_on: [sim, process, remote]
+- id: apps/deployment/counts-terminating-pods
+  level: should
+  source: ["https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#terminating-pods"]
+  since: "1.35"
+  given: a Deployment with three pods
+  when: it is scaled down to one
+  then: status.terminatingReplicas of the Deployment and its ReplicaSet is 2 while the pods terminate, and 0 before and afterwards
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process, remote]

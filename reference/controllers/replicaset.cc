@@ -61,7 +61,10 @@ class ReplicaSetController : public Controller {
       if (have < wanted) CreatePods(set, wanted - have, plan);
       if (have > wanted) DeletePods(view, set, pods, have - wanted, now, plan);
     }
-    UpdateStatus(set, pods, now, plan);
+    const Value status = StatusOf(set, pods, now, plan);
+    UpdateStatus(set,
+                 sets_ == kReplicaSets ? WithTerminatingReplicas(set, status, claimed->size() - pods.size()) : status,
+                 now, plan);
     return plan;
   }
 
@@ -95,8 +98,12 @@ class ReplicaSetController : public Controller {
     return pods;
   }
 
-  void UpdateStatus(const WorkloadView& set, const std::vector<PodView>& pods, WallTime now, Plan& plan) const {
-    const Value status = StatusOf(set, pods, now, plan);
+  // A server before 1.35 drops this count, so its absence alone is no reason for another write.
+  static Value WithTerminatingReplicas(const WorkloadView& set, const Value& status, size_t count) {
+    return status == set.WorkloadStatus() ? status : status.With("terminatingReplicas", count);
+  }
+
+  void UpdateStatus(const WorkloadView& set, const Value& status, WallTime now, Plan& plan) const {
     plan.SetStatus(sets_, set.object(), status);
     // The status if the server refuses a pod. The first reason stays, as the next one differs only in the pod's name.
     const Value& known = set.Condition(kReplicaFailure);

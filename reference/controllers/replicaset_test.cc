@@ -121,9 +121,12 @@ TEST_F(ReplicaSetTest, CountsItsPods) {
                                                 {"observedGeneration", 3},
                                                 {"fullyLabeledReplicas", 1},
                                                 {"readyReplicas", 2},
-                                                {"availableReplicas", 1}}));
+                                                {"availableReplicas", 1},
+                                                {"terminatingReplicas", 1}}));
   EXPECT_EQ(plan.requeue_after, 30s);
   Set() = plan.writes[0].body;
+  EXPECT_TRUE(Look().empty());
+  Set() = Set().Without({"status", "terminatingReplicas"});  // as an older server stores it
   EXPECT_TRUE(Look().empty());
 }
 

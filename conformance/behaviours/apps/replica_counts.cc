@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "conformance/behaviour.h"
+#include "conformance/behaviours/nodes/nodes.h"
 #include "conformance/behaviours/objects.h"
 
 namespace kp::conformance {
@@ -111,6 +112,31 @@ BEHAVIOUR("apps/replicaset/stops-at-the-first-refusal") {
     refused += std::max<int64_t>(1, event["count"].AsInt());
   }
   t.Expect(refused < 20, "a few pods were tried, not " + std::to_string(refused));
+}
+
+BEHAVIOUR("apps/deployment/counts-terminating-pods") {
+  // No kubelet finishes a deletion on this node.
+  const Value spec = PodFor("p", BareNode(t))["spec"].With("terminationGracePeriodSeconds", 30);
+  const Value deployment =
+      t.MustCreate(kDeployments, Deployment("shared", 3, SharedLabels()).With({"spec", "template", "spec"}, spec));
+  const auto await_counts = [&](int active, int terminating) {
+    const auto has_counts = [&](const Value& workload) {
+      return workload["status"]["replicas"] == Value(active) &&
+             workload["status"]["terminatingReplicas"] == Value(terminating);
+    };
+    const std::string what = std::to_string(active) + " replicas and " + std::to_string(terminating) + " terminating";
+    t.EventuallyObject(kDeployments, "shared", what, has_counts);
+    t.EventuallyObject(client::kReplicaSets, NameOf(SetsOf(t, deployment).at(0)), what, has_counts);
+  };
+  await_counts(3, 0);
+  for (const Value& pod : ActivePods(t, "app=shared")) AwaitBound(t, NameOf(pod));
+  Resize(t, kDeployments, 1);
+  await_counts(1, 2);
+  t.Step("remove the terminating pods");
+  for (const Value& pod : t.MustList(client::kPods)) {
+    if (IsTerminating(pod)) t.MustDelete(client::kPods, NameOf(pod), {.grace_period_seconds = 0});
+  }
+  await_counts(1, 0);
 }
 
 }  // namespace kp::conformance

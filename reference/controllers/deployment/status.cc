@@ -131,6 +131,16 @@ Value WithReplicaFailure(const ReplicaSetList& all, const WorkloadView& new_set,
       conditions, Condition("ReplicaFailure", failure.Status(), failure.Reason(), std::string(failure.Message()), now));
 }
 
+// Null while no ReplicaSet reports the count, which a server before 1.35 drops.
+Value TerminatingReplicas(const ReplicaSetList& all) {
+  Value sum;
+  for (const WorkloadView& set : all) {
+    const Value& count = set.WorkloadStatus()["terminatingReplicas"];
+    if (!count.is_null()) sum = Value(sum.AsInt() + count.AsInt());
+  }
+  return sum;
+}
+
 // Counts of zero are left out, as the server stores them.
 Value CountsOf(const DeploymentView& deployment, const ReplicaSetList& all, const WorkloadView& new_set) {
   int64_t replicas = 0;
@@ -150,6 +160,9 @@ Value CountsOf(const DeploymentView& deployment, const ReplicaSetList& all, cons
   put("readyReplicas", ready);
   put("availableReplicas", available);
   put("unavailableReplicas", SumReplicas(all) - available);
+  if (const Value terminating = TerminatingReplicas(all); !terminating.is_null()) {
+    status = status.With("terminatingReplicas", terminating);
+  }
   const Value& collisions = deployment.WorkloadStatus()["collisionCount"];
   return collisions.is_null() ? status : status.With("collisionCount", collisions);
 }
