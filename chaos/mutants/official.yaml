@@ -4,6 +4,27 @@
   in: reference/apiserver/nodes/http_proxy.cc
   replace: std::string port = wanted.port;
   with: std::string port;
+- name: quota-ignores-devices
+  breaks: a ResourceClaim is not charged for its devices
+  by: [config/quota/counts-devices-by-their-class]
+  in: reference/api/policy/quota_use.cc
+  replace: if (resource == kDeviceClaims) AddDevices(object, use);
+- name: released-claim-keeps-the-state-of-its-devices
+  breaks: a claim cannot be released once its driver has reported the state of a device
+  by: [scheduling/devices/an-allocated-claim-is-protected-until-its-release]
+  in: reference/controllers/resource_claims.cc
+  replace: if (unused) now = now.Without("devices");
+- name: scheduler-waits-for-a-waived-claim
+  breaks: a pod waits for a claim although its status says that it needs none
+  by: [scheduling/devices/a-status-without-a-name-waives-a-claim]
+  in: reference/scheduler/devices/device_claims.cc
+  replace: IsWaived(pod, wanted))
+  with: IsWaived(pod, wanted) && pod.IsAbsent())
+- name: selector-error-excludes-only-its-node
+  breaks: a pod is scheduled although the selector of its claim fails on another node
+  by: [scheduling/devices/an-error-on-one-node-keeps-a-pod-from-all]
+  in: reference/scheduler/cycle.cc
+  replace: if (const auto problem = filters.CurrentProblem()) return Nowhere(*problem);
 - name: proxy-only-gets
   breaks: the proxy subresources pass every request on as a GET
   by: [services/proxy/passes-each-method-on]

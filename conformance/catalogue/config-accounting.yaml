@@ -86,3 +86,12 @@
   when: it is labelled, and then deleted
   then: the update is rejected, but the deletion completes
   runs_on: [sim, process, remote]
+
+- id: config/quota/counts-devices-by-their-class
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/quota/v1/evaluator/core/resource_claims.go"]
+  since: "1.34"
+  given: a quota for the devices of one DeviceClass
+  when: ResourceClaims request a number of devices, one of several alternatives, and all devices
+  then: they are charged that number, the largest alternative of the class, and 32; a claim beyond the limit is rejected with 403
+  runs_on: [sim, process, remote]

@@ -87,3 +87,30 @@
   then: only the pod with the limited toleration is evicted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+- id: scheduling/devices/an-allocated-claim-is-protected-until-its-release
+  level: should
+  source: [UP:DEVICE-CLAIMS]
+  since: "1.34"
+  given: an allocated ResourceClaim whose status has the state of its device
+  when: its only pod is deleted
+  then: the allocation and the state are removed, and the claim has a finalizer for as long as it has an allocation
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
+- id: scheduling/devices/a-status-without-a-name-waives-a-claim
+  level: should
+  source: [UP:DEVICE-CLAIMS]
+  since: "1.34"
+  given: a pod that waits for a ResourceClaimTemplate
+  when: its status gets an entry for that claim without resourceClaimName
+  then: the pod runs without a ResourceClaim
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
+- id: scheduling/devices/an-error-on-one-node-keeps-a-pod-from-all
+  level: should
+  source: [UP:DEVICE-CLAIMS]
+  since: "1.34"
+  given: two nodes, of which only one has devices with a certain attribute
+  when: the selector of a pod's claim reads that attribute without checking that it exists
+  then: the pod is not scheduled, although the selector matches on one node
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process, remote]

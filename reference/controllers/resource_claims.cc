@@ -7,7 +7,6 @@
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 #include "reference/controllers/all.h"
-#include "reference/controllers/framework/finalizers.h"
 
 namespace kp::controllers {
 namespace {
@@ -73,6 +72,7 @@ class PodClaims : public Controller {
     for (const Value& wanted : pod.Spec()["resourceClaims"].items()) {
       if (!wanted.Has("resourceClaimTemplateName")) continue;
       const std::string name = wanted["name"].str();
+      if (names.contains(name) && names[name].empty()) continue;  // the status says that the pod needs no claim
       const auto is_it = [&](const Value& claim) { return MetadataView(claim).Annotation(kPodClaim) == name; };
       const auto found = std::ranges::find_if(owned, is_it);
       if (found != owned.end()) {
@@ -104,7 +104,9 @@ class PodClaims : public Controller {
 
   static Write Tell(const PodView& pod, const std::map<std::string, std::string>& names) {
     std::vector<Value> statuses;
-    for (const auto& [name, claim] : names) statuses.push_back(Obj({{"name", name}, {"resourceClaimName", claim}}));
+    for (const auto& [name, claim] : names) {
+      if (!claim.empty()) statuses.push_back(Obj({{"name", name}, {"resourceClaimName", claim}}));
+    }
     const Value status = Obj({{"resourceClaimStatuses", Value::Array(std::move(statuses))}});
     return Write::Patch(client::RefTo(kPods, pod.object(), "status"), client::PatchType::kStrategic,
                         Obj({{"metadata", Obj({{"uid", pod.Uid()}})}, {"status", status}}));
@@ -147,15 +149,29 @@ class ClaimRelease : public Controller {
     Value now = status;
     if (released) now = left.empty() ? now.Without("reservedFor") : now.With("reservedFor", Value::Array(left));
     if (unused) now = now.Without("allocation");
+    if (unused) now = now.Without("devices");
     plan.SetStatus(kResourceClaims, claim.object(), now);
-    if (unused && claim.HasFinalizer(kInUse))
-      plan.writes.push_back(PatchOutFinalizer(kResourceClaims, claim.object(), kInUse));
+    for (Write& write : plan.writes) write.is_decisive = write.may_be_overtaken = true;
+    if (unused && claim.HasFinalizer(kInUse)) plan.writes.push_back(Unprotect(claim));
     if (left.empty() && !claim.IsBeingDeleted() && WasMadeForOneThatIsDone(view, claim))
       plan.writes.push_back(Write::DeleteThis(kResourceClaims, claim.object()));
     return plan;
   }
 
  private:
+  // Removes the finalizer, unless the scheduler has allocated the claim again meanwhile.
+  static Write Unprotect(const MetadataView& claim) {
+    const auto finalizers = claim.Metadata()["finalizers"].items();
+    const auto index = std::ranges::find(finalizers, Value(kInUse)) - finalizers.begin();
+    const std::string path = "/metadata/finalizers/" + std::to_string(index);
+    const auto test = [](std::string_view at, const Value& value) {
+      return Obj({{"op", "test"}, {"path", at}, {"value", value}});
+    };
+    return Write::Patch(client::RefTo(kResourceClaims, claim.object()), client::PatchType::kJson,
+                        api::Arr({test("/metadata/uid", claim.Uid()), test("/status", Value::EmptyObject()),
+                                  test(path, kInUse), Obj({{"op", "remove"}, {"path", path}})}));
+  }
+
   // Deleted before it had a node, or ended.
   static bool NeedsNothing(const PodView& pod) {
     return pod.HasEnded() || (pod.IsBeingDeleted() && pod.NodeName().empty());

@@ -95,7 +95,9 @@ TEST_F(ResourceClaimsTest, AreFreeOnceNobodyUsesThem) {
   const Plan plan = Release("ns/c");
   ASSERT_EQ(plan.writes.size(), 2U);
   EXPECT_EQ(plan.writes[0].body["status"], Value::EmptyObject());
+  EXPECT_TRUE(plan.writes[0].is_decisive);
   EXPECT_EQ(plan.writes[1].verb, Write::Verb::kPatch);
+  EXPECT_EQ(plan.writes[1].body[1], Yaml("{op: test, path: /status, value: {}}"));
   EXPECT_THAT(plan.guards, IsEmpty());
 }
 

@@ -42,6 +42,13 @@ void Note(const Refusal& refusal, size_t nodes, Feasible& feasible) {
   feasible.refused_by.insert(refusal.plugin);
 }
 
+Feasible Nowhere(const Refusal& problem) {
+  Feasible none;
+  none.problem = problem.reasons.front();
+  none.refused_by.insert(problem.plugin);
+  return none;
+}
+
 // Notes refusals together that one node after the other has.
 class Notes {
  public:
@@ -91,11 +98,7 @@ Feasible Cycle::Filter(const PodInfo& pod, const ClusterState& cluster, const Pr
   Feasible feasible;
   const std::vector<NodeInfo*>& all = cluster.nodes();
   if (all.empty()) return feasible;
-  if (filters.problem()) {
-    feasible.problem = filters.problem()->reasons.front();
-    feasible.refused_by.insert(filters.problem()->plugin);
-    return feasible;
-  }
+  if (filters.problem()) return Nowhere(*filters.problem());
   NodeInfo* const nominated = cluster.Find(cluster.NominatedNode(pod.key));
   if (nominated != nullptr && filters.Accept(*nominated)) {
     feasible.nodes.push_back(nominated);
@@ -103,6 +106,7 @@ Feasible Cycle::Filter(const PodInfo& pod, const ClusterState& cluster, const Pr
     return feasible;
   }
   LookAt(filters, cluster, profile, feasible);
+  if (const auto problem = filters.CurrentProblem()) return Nowhere(*problem);
   return feasible;
 }
 
@@ -185,7 +189,7 @@ Decision Cycle::Explain(const PodInfo& pod, const ClusterState& cluster, const P
     }
     decision.verdicts.push_back(std::move(verdict));
   }
-  if (filters.problem()) feasible.problem = filters.problem()->reasons.front();
+  if (const auto problem = filters.CurrentProblem()) feasible = Nowhere(*problem);
   const Scores scores = ScoreAll(pod, cluster, profile, feasible.nodes, true);
   const NodeVerdict* best = nullptr;
   for (size_t i = 0; i < feasible.nodes.size(); ++i) {

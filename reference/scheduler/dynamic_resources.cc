@@ -13,18 +13,22 @@ class DeviceFilter : public FilterState {
  public:
   explicit DeviceFilter(std::shared_ptr<const PodDevices> devices) : devices_(std::move(devices)) {}
 
-  std::string Problem() const override { return devices_->problem; }
+  std::string Problem() const override { return error_.empty() ? devices_->problem : error_; }
   std::vector<std::string> Filter(const NodeInfo& node) const override {
     const auto is_there = [&](const api::Value& place) { return api::MatchesNodeSelector(place, node.node); };
     if (!std::ranges::all_of(devices_->places, is_there)) return {"resourceclaim not available on the node"};
     if (devices_->waiting.empty()) return {};
     const auto allocated = AllocateDevices(devices_->waiting, devices_->offer, node.node);
-    if (!allocated.ok()) return {allocated.status().message()};
+    if (!allocated.ok()) {
+      error_ = allocated.status().message();
+      return {error_};
+    }
     return allocated->has_value() ? std::vector<std::string>() : std::vector<std::string>{"cannot allocate all claims"};
   }
 
  private:
   std::shared_ptr<const PodDevices> devices_;
+  mutable std::string error_;  // a selector that fails on one node keeps the pod from all nodes
 };
 
 class DynamicResources : public Plugin {

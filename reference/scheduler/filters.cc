@@ -33,6 +33,13 @@ Filters::Filters(const Profile& profile, const PodInfo& pod, const ClusterState&
   elsewhere_ = {first, {"node(s) didn't satisfy plugin(s) [" + Join(choosy, " ") + "]"}};
 }
 
+std::optional<Refusal> Filters::CurrentProblem() const {
+  for (const State& state : states_) {
+    if (std::string problem = state.filter->Problem(); !problem.empty()) return Refusal{state.plugin, {problem}};
+  }
+  return problem_;
+}
+
 // "" where answers depend on more than the node and what the pod asks for.
 std::string Filters::TextOfQuestion(const Profile& profile) const {
   if (own_node_ != nullptr) return "";

@@ -29,6 +29,8 @@ class Filters {
 
   // Why no node at all can take the pod; nothing when nodes have to be looked at.
   const std::optional<Refusal>& problem() const { return problem_; }
+  // The same, but including the problems that have shown while nodes were looked at.
+  std::optional<Refusal> CurrentProblem() const;
   // The only nodes that can take the pod, where they are known without a look at each; the reason of all others.
   const std::optional<std::set<std::string>>& only_nodes() const { return only_nodes_; }
   const Refusal& elsewhere() const { return elsewhere_; }

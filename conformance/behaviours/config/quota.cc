@@ -248,4 +248,27 @@ BEHAVIOUR("apps/replicaset/says-why-it-has-no-pods") {
   });
 }
 
+BEHAVIOUR("config/quota/counts-devices-by-their-class") {
+  const std::string gold = "gold.deviceclass.resource.k8s.io/devices";
+  const auto devices = [](const char* name, const char* of_class, int count) {
+    return Obj({{"name", name}, {"deviceClassName", of_class}, {"count", count}});
+  };
+  const auto claim = [](const char* name, const char* form, const Value& wanted) {
+    return Named(name).With({"spec", "devices", "requests"}, Arr({Obj({{"name", "r"}, {form, wanted}})}));
+  };
+  LimitUse(t, "few", Obj({{gold, "37"}}));
+  const Value all = Obj({{"deviceClassName", "gold"}, {"allocationMode", "All"}});
+  const Value alternatives = Arr({devices("a", "gold", 3), devices("b", "gold", 1), devices("c", "silver", 9)});
+  const Value two = devices("", "gold", 2).Without("name");
+  for (const auto& [object, used] : {std::pair(claim("two", "exactly", two), "2"),
+                                     {claim("alternatives", "firstAvailable", alternatives), "5"},
+                                     {claim("all", "exactly", all), "37"}}) {
+    CreateWithinQuota(t, client::kResourceClaims, object);
+    AwaitUse(t, "few", Obj({{gold, used}}));
+  }
+  t.ExpectError(t.Create(client::kResourceClaims, claim("more", "exactly", two)), 403, "Forbidden", "exceeded quota");
+  t.MustDelete(client::kResourceClaims, "all");
+  AwaitUse(t, "few", Obj({{gold, "5"}}));
+}
+
 }  // namespace kp::conformance

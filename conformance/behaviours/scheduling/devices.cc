@@ -1,6 +1,7 @@
 // Devices that pods claim: who gets which, and where the pod runs then.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/lost_answers.h"
+#include "conformance/behaviours/nodes/nodes.h"
 #include "conformance/behaviours/pods/pods.h"
 
 namespace kp::conformance {
@@ -218,6 +219,68 @@ BEHAVIOUR("scheduling/devices/tolerations-delay-or-prevent-eviction") {
     return pod.ok() ? IsTerminating(*pod) : pod.error().code() == 404;
   });
   t.Always("the other pod stays", [&] { return !IsTerminating(t.MustGet(kPods, "stays")); });
+}
+
+BEHAVIOUR("scheduling/devices/an-allocated-claim-is-protected-until-its-release") {
+  const Devices devices = Offer(t, 1);
+  const auto watch = t.Watch(kResourceClaims);
+  t.MustCreate(kResourceClaims, Named("a").With("spec", ClaimSpec(devices)));
+  t.MustCreate(kPods, Claiming("p", "resourceClaimName", "a"));
+  AwaitNode(t, "p");
+  t.Step("report the state of the device as its driver would, and delete the pod");
+  const Value state = Obj({{"driver", kDriver}, {"pool", devices.device_class}, {"device", "d0"}});
+  t.Must(t.Patch(kResourceClaims, "a", client::PatchType::kMerge, Obj({{"status", Obj({{"devices", Arr({state})}})}}),
+                 "status"),
+         "report the device");
+  t.MustDelete(kPods, "p", {.grace_period_seconds = 0});
+  t.EventuallyObject(kResourceClaims, "a", "its status is empty",
+                     [](const Value& claim) { return claim["status"].empty(); });
+  t.MustDelete(kResourceClaims, "a");
+  t.Eventually("the claim is gone",
+               [&] { return !watch->events().empty() && watch->events().back().type == client::EventType::kDeleted; });
+  for (const WatchRecord& event : watch->events()) {
+    t.Expect(!event.object["status"].Has("allocation") || !event.object["metadata"]["finalizers"].empty(),
+             "each version of the claim with an allocation has a finalizer");
+  }
+}
+
+BEHAVIOUR("scheduling/devices/a-status-without-a-name-waives-a-claim") {
+  t.MustCreate(kPods, Claiming("p", "resourceClaimTemplateName", "absent"));
+  const Value status = Obj({{"resourceClaimStatuses", Arr({Obj({{"name", "d"}})})}});
+  t.Must(t.Patch(kPods, "p", client::PatchType::kMerge, Obj({{"status", status}}), "status"), "waive the claim");
+  AwaitReadyPod(t, "p");
+}
+
+BEHAVIOUR("scheduling/devices/an-error-on-one-node-keeps-a-pod-from-all") {
+  const std::string name = t.UniqueName("devices");
+  const std::string driver = name + ".kubeproof.test";
+  const auto create_pod = [&](const std::string& pod, const std::string& condition) {
+    const std::string expression =
+        "device.driver == '" + driver + "' && cel.bind(own, device.attributes['" + driver + "'], " + condition + ")";
+    const Value selector = Obj({{"cel", Obj({{"expression", expression}})}});
+    t.MustCreate(kDeviceClasses, Named(name + pod).With({"spec", "selectors"}, Arr({selector})));
+    t.MustCreate(kResourceClaims, Named(pod).With("spec", ClaimSpec({.device_class = name + pod})));
+    const Value claims = Claiming(pod, "resourceClaimName", pod)["spec"]["resourceClaims"];
+    t.MustCreate(kPods, PodForLabel(pod, "mark", name).With({"spec", "resourceClaims"}, claims));
+  };
+  t.Step("offer two devices on each of two nodes, and use one of each to see that the scheduler knows them");
+  for (const std::string attribute : {"fast", "slow"}) {
+    const std::string node = BareNode(t, {.labels = Obj({{"mark", name}})});
+    const Value device = Obj({{"attributes", Obj({{attribute, Obj({{"bool", true}})}})}});
+    const Value pool = Obj({{"name", node}, {"generation", 1}, {"resourceSliceCount", 1}});
+    const Value both = Arr({device.With("name", "a"), device.With("name", "b")});
+    t.MustCreate(
+        kResourceSlices,
+        Named(node).With("spec", Obj({{"driver", driver}, {"pool", pool}, {"nodeName", node}, {"devices", both}})));
+    create_pod(attribute, "has(own." + attribute + ")");
+    t.ExpectEq(AwaitBound(t, attribute), node, "the node with that attribute");
+  }
+  create_pod("careless", "own.fast");
+  const Value pod =
+      t.EventuallyObject(kPods, "careless", "the scheduler has evaluated the selector", [&](const Value& now) {
+        return IsBound(now) || t.Says(ConditionOf(now, "PodScheduled")["message"].AsString(), "no such key");
+      });
+  t.Expect(!IsBound(pod), "the pod has no node");
 }
 
 }  // namespace kp::conformance

@@ -11,6 +11,9 @@ namespace kp::api {
 namespace {
 
 constexpr std::string_view kOfClass = ".storageclass.storage.k8s.io/";
+constexpr std::string_view kDevicesOfClass = ".deviceclass.resource.k8s.io/devices";
+constexpr std::string_view kDeviceClaims = "resourceclaims.resource.k8s.io";
+constexpr int64_t kMostDevicesOfClaim = 32;
 
 // Counted by their plain names, too, as it was before there were names with count/.
 constexpr std::array<std::string_view, 6> kOldCounts = {
@@ -147,6 +150,22 @@ void AddStorage(const Value& claim, QuotaUse& use) {
   use[name + std::string(kOfClass) + "persistentvolumeclaims"] = Quantity::FromInt(1);
 }
 
+QuotaUse DevicesOf(const Value& request) {
+  const bool wants_all = request["allocationMode"].AsString() == "All";
+  return {{request["deviceClassName"].str() + std::string(kDevicesOfClass),
+           Quantity::FromInt(wants_all ? kMostDevicesOfClaim : request["count"].AsInt())}};
+}
+
+// A claim is charged for the most devices of each class that it could get, whether or not it is allocated.
+// Source: kubernetes pkg/quota/v1/evaluator/core/resource_claims.go.
+void AddDevices(const Value& claim, QuotaUse& use) {
+  for (const Value& request : claim["spec"]["devices"]["requests"].items()) {
+    QuotaUse largest = request.Has("exactly") ? DevicesOf(request["exactly"]) : QuotaUse();
+    for (const Value& alternative : request["firstAvailable"].items()) RaiseTo(largest, DevicesOf(alternative));
+    Add(use, largest);
+  }
+}
+
 }  // namespace
 
 QuotaUse AmountsOf(const Value& list) {
@@ -185,6 +204,7 @@ QuotaUse QuotaUseOf(std::string_view resource, const Value& object, WallTime now
   if (IsOneOf(kOldCounts, resource)) use[std::string(resource)] = one;
   if (resource == "services") AddPorts(object["spec"], use);
   if (resource == "persistentvolumeclaims") AddStorage(object, use);
+  if (resource == kDeviceClaims) AddDevices(object, use);
   if (resource == "pods" && !HasEnded(object, now)) {
     use["pods"] = one;
     AddCompute(WithHeldResources(object)["spec"], use);
@@ -197,6 +217,7 @@ bool IsLimitOf(std::string_view limit, std::string_view resource) {
   if (limit.find(kOfClass) != std::string_view::npos || limit == "requests.storage") {
     return resource == "persistentvolumeclaims";
   }
+  if (limit.ends_with(kDevicesOfClass)) return resource == kDeviceClaims;
   if (limit.starts_with("services.")) return resource == "services";
   return limit == "pods" || !IsOneOf(kOldCounts, limit) ? resource == "pods" : limit == resource;
 }

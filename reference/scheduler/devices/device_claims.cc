@@ -32,6 +32,14 @@ std::string NameOf(const PodView& pod, const Value& wanted) {
   return "";
 }
 
+// An entry in the status that names no claim says that none is needed.
+bool IsWaived(const PodView& pod, const Value& wanted) {
+  return !wanted.Has("resourceClaimName") &&
+         std::ranges::any_of(pod.PodStatus()["resourceClaimStatuses"].items(), [&](const Value& made) {
+           return made["name"] == wanted["name"] && !made.Has("resourceClaimName");
+         });
+}
+
 std::string ProblemOf(const PodView& pod, const Value& wanted, const std::string& name, const MetadataView& claim) {
   const std::string own = std::string(pod.Namespace()) + "/" + std::string(pod.Name());
   if (name.empty()) return "pod " + Quote(own) + ": ResourceClaim not created yet";
@@ -75,6 +83,7 @@ std::shared_ptr<const PodDevices> DeviceClaims::Of(const Value& object) const {
   if (pod.Spec()["resourceClaims"].empty()) return nullptr;
   auto devices = std::make_shared<PodDevices>();
   for (const Value& wanted : pod.Spec()["resourceClaims"].items()) {
+    if (IsWaived(pod, wanted)) continue;
     const std::string name = NameOf(pod, wanted);
     const MetadataView claim(claims_.Get(client::MakeKey(pod.Namespace(), name)));
     devices->problem = ProblemOf(pod, wanted, name, claim);
