@@ -45,8 +45,8 @@
   level: must
   source: ["UP:CSR-14", "UP:TRUST-BUNDLE-FILES"]
   since: "1.37"
-  given: running pods that project a ClusterTrustBundle, one by name and one by signerName
-  when: the bundle's spec.trustBundle is changed
+  given: running pods that project a ClusterTrustBundle, one by signerName and one without a signer by name
+  when: spec.trustBundle of both bundles is changed
   then: the projected file is updated in both pods
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

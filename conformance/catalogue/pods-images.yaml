@@ -42,9 +42,9 @@
 - id: pods/image/a-missing-login-is-reported
   level: must
   source: [UP:SEC-09]
-  given: an image that can be pulled without credentials
-  when: a pod uses the image and lists a nonexistent Secret in imagePullSecrets
-  then: the pod becomes ready, and a FailedToRetrieveImagePullSecret event names the Secret
+  given: an image that needs no credentials, and one that cannot be pulled
+  when: a pod with each image lists a nonexistent Secret in imagePullSecrets
+  then: the first pod becomes ready, and a FailedToRetrieveImagePullSecret event of the second names the Secret
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 

@@ -185,7 +185,8 @@ BEHAVIOUR("auth/certificates/kubelets-are-approved-by-their-rights") {
   const std::vector<std::string> usages = {"digital signature", "client auth"};
   const auto ask = [&](const std::string& as, const Wanted& wanted) {
     std::string name;
-    t.As({.user = as}, [&] { name = Request(t, wanted).name; });
+    // Without any group, an impersonated node joins system:nodes since 1.36, to which kubeadm gives this right.
+    t.As({.user = as, .groups = {"system:authenticated"}}, [&] { name = Request(t, wanted).name; });
     return name;
   };
   const std::string own = ask(user, {kKubeletSigner, NodeNames(node), usages});

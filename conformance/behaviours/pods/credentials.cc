@@ -232,14 +232,18 @@ BEHAVIOUR("pods/trust-bundles/follow-their-objects") {
   t.KeepContainersAlive();
   const std::string signer = NewSigner(t);
   const Bundle bundle = NewBundle(t, signer, "one", Alive("yes"));
+  // If a bundle with a signer is projected by its name, the kubelet caches it for five minutes.
+  // Source: dropCacheFor in kubernetes pkg/kubelet/clustertrustbundle.
+  const Bundle unlinked = NewBundle(t, "", "unlinked", Alive("yes"));
   const std::pair<const char*, Value> pods[] = {
-      {"by-name", Obj({{"name", bundle.name}, {"path", "roots"}})},
+      {"by-name", Obj({{"name", unlinked.name}, {"path", "roots"}})},
       {"by-signer", Obj({{"signerName", signer}, {"labelSelector", Value::EmptyObject()}, {"path", "roots"}})}};
   for (const auto& [name, source] : pods)
     t.MustCreate(kPods, PodWith(name, "clusterTrustBundle", {source}, {"changed", "/v/roots"}));
   for (const auto& [name, source] : pods) AwaitPhase(t, name, "Running");
   const Value other = Obj({{"trustBundle", Authority(t, "two").certificate_pem}});
-  t.MustPatch(kClusterTrustBundles, bundle.name, client::PatchType::kMerge, Obj({{"spec", other}}));
+  for (const std::string& name : {bundle.name, unlinked.name})
+    t.MustPatch(kClusterTrustBundles, name, client::PatchType::kMerge, Obj({{"spec", other}}));
   for (const auto& [name, source] : pods) {
     t.EventuallyObject(
         kPods, name, "its program finds another file", [](const Value& pod) { return HasPhase(pod, "Succeeded"); },

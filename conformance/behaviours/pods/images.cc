@@ -94,7 +94,12 @@ BEHAVIOUR("pods/image/a-missing-login-is-reported") {
   const Value pod = Pod("p");
   const Value logins = pod["spec"]["imagePullSecrets"].Append(Obj({{"name", "nowhere"}}));
   t.MustCreate(kPods, pod.With({"spec", "imagePullSecrets"}, logins));
-  AwaitEvent(t, AwaitReadyPod(t, "p"), "FailedToRetrieveImagePullSecret", "nowhere");
+  AwaitReadyPod(t, "p");
+  // A kubelet of 1.34 reports the Secret in any case, and one of 1.37 only after a pull has failed.
+  // This pull fails at once, and does not leave the node.
+  const Value failing = PodOf("q", {Container("c").With("image", "127.0.0.1:1/kubeproof/missing:v1")});
+  const Value created = t.MustCreate(kPods, failing.With({"spec", "imagePullSecrets"}, logins));
+  AwaitEvent(t, created, "FailedToRetrieveImagePullSecret", "nowhere");
 }
 
 BEHAVIOUR("pods/image/with-an-impossible-name") {

@@ -45,18 +45,23 @@ void ContainerStarter::Pull(const std::string& container) {
   }));
 }
 
-void ContainerStarter::OnSources(const std::string& container, const PodSources& sources) {
-  const std::vector<std::string> missing = sources.MissingLogins(pod_.worker.pod());
+// Only after a pull has failed. Source: kubernetes pkg/kubelet/kubelet.go, SyncPod.
+void ContainerStarter::ReportMissingLogins(const std::vector<std::string>& missing) {
   if (!missing.empty()) {
     pod_.kubelet.events.Warning(pod_.worker.pod(), "FailedToRetrieveImagePullSecret",
                                 "Unable to retrieve some image pull secrets (" + Join(missing, ", ") +
                                     "); attempting to pull the image may not succeed.");
   }
+}
+
+void ContainerStarter::OnSources(const std::string& container, const PodSources& sources) {
   std::vector<Value> images = volume_images_.Of(container);
   if (images.empty()) return Mount(container, sources);
   volume_images_.Get(std::move(images), sources.Logins(pod_.worker.pod()),
                      alive_.Wrap([this, container, sources](const std::string& waiting) {
                        if (waiting.empty()) return Mount(container, sources);
+                       if (waiting.starts_with("ErrImagePull"))
+                         ReportMissingLogins(sources.MissingLogins(pod_.worker.pod()));
                        pod_.worker.OnNotCreated(container, waiting, pod_.kubelet.Now());
                        pod_.look_again();
                      }));
@@ -95,6 +100,7 @@ void ContainerStarter::Prepare(const std::string& container, const PodSources& s
   prepared.error = config.status();
   prepared.config = config.ok() ? std::move(*config) : ContainerConfig();
   prepared.config.logins = sources.Logins(pod);
+  prepared.missing_logins = sources.MissingLogins(pod);
   kubelet.runtime.images().HasImage(std::string(spec.Image()),
                                     alive_.Wrap([this, container](bool present) { GetImage(container, present); }));
 }
@@ -123,6 +129,7 @@ void ContainerStarter::OnImage(const std::string& container, const Image& image,
     const PullFailure failure = ExplainPull(image.name, status, image.way);
     kubelet.events.Warning(pod, failure.reason, failure.message);
     kubelet.events.Warning(pod, "Failed", "Error: " + failure.waiting.substr(0, failure.waiting.find(':')));
+    if (image.way == ImageWay::kPull) ReportMissingLogins(prepared_.at(container).missing_logins);
     pod_.worker.OnNotCreated(container, failure.waiting, kubelet.Now());
     return pod_.look_again();
   }

@@ -29,9 +29,11 @@ class ContainerStarter {
     Time began{};
   };
   struct Prepared {
+    std::vector<std::string> missing_logins;
     ContainerConfig config;
     Status error;  // why it cannot be created: what it refers to is missing, or cannot be
   };
+  void ReportMissingLogins(const std::vector<std::string>& missing);
   void OnSources(const std::string& container, const PodSources& sources);
   void Mount(const std::string& container, const PodSources& sources);
   void OnMounted(const std::string& container, const Result<PodSources>& mounted);

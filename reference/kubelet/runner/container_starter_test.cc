@@ -313,12 +313,9 @@ TEST_F(ContainerStarterTest, ObjectsOfAPodThatHasEndedAreNotReadAgain) {
 TEST_F(ContainerStarterTest, AnImageIsPulledWithoutALoginThatIsMissing) {
   Add(kPods, PodOnNode("p").With({"spec", "imagePullSecrets"}, Arr({Obj({{"name", "none"}})})));
   EXPECT_TRUE(BecomesReady());
-  EXPECT_TRUE(Until([&] {
-    return std::ranges::any_of(Events(), [](const std::string& event) {
-      return event.find("FailedToRetrieveImagePullSecret") != std::string::npos &&
-             event.find("(none)") != std::string::npos;
-    });
-  }));
+  Pass(5s);
+  EXPECT_THAT(Events(), testing::Contains(testing::HasSubstr("Started")));
+  EXPECT_THAT(Events(), testing::Not(testing::Contains(testing::HasSubstr("FailedToRetrieveImagePullSecret"))));
 }
 
 TEST_F(ContainerStarterTest, AProbeOfTheRunBeforeSaysNothingOfTheNext) {
