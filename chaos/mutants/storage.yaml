@@ -158,3 +158,10 @@
   in: reference/kubelet/volumes/volume_places.cc
   replace: 'api::ClaimOf(other, each) == claim'
   with: 'claim.empty()'
+
+- name: scheduler-frees-the-node-during-volume-binding
+  breaks: a pod loses its node while its volumes are being bound there
+  by: [scheduling/volumes/keep-the-node-while-they-are-bound]
+  in: reference/scheduler/scheduler_events.cc
+  replace: has_failed || HasAllVolumes(*pod, cluster_.copies())
+  with: 'true'

@@ -163,6 +163,16 @@
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
+- id: scheduling/volumes/keep-the-node-while-they-are-bound
+  level: must
+  source: [UP:PV-17]
+  basis: implementation
+  given: a node with room for one pod, and several claims that wait for their first consumer and have available volumes
+  when: a pod is created for each claim in quick succession
+  then: one pod is scheduled, and the claims of the other pods stay unbound
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process, remote]
+
 - id: scheduling/volumes/wait-for-room-in-the-storage
   level: must
   source: [RM-1.3-06, UP:SCH-CAPACITY]

@@ -4,6 +4,7 @@
 
 #include "reference/api/views/node.h"
 #include "reference/api/views/pod.h"
+#include "reference/scheduler/pod_claims.h"
 #include "reference/scheduler/scheduler.h"
 
 namespace kp::scheduler {
@@ -18,6 +19,20 @@ bool SameForScheduling(const Value& a, const Value& b) {
   const api::NodeView old(a);
   const api::NodeView now(b);
   return old.Spec() == now.Spec() && old.Labels() == now.Labels() && old.Allocatable() == now.Allocatable();
+}
+
+bool HasAllVolumes(const PodInfo& pod, const Copies& copies) {
+  return std::ranges::all_of(pod.claims, [&](const std::string& name) {
+    const Value& claim = ClaimCalled(name, pod, copies);
+    return IsBound(claim) && !Find(*copies.volumes, claim["spec"]["volumeName"].AsString()).is_null();
+  });
+}
+
+// Whether the claim will no longer get a volume on the node that was selected for it.
+bool HasLostItsNode(const api::MetadataView& old, const api::MetadataView& now, const ClusterState& cluster) {
+  if (now.Uid() != old.Uid() || now.IsAbsent() || now.IsBeingDeleted()) return true;
+  const std::string selected(old.Annotation(kSelectedNode));
+  return !selected.empty() && (now.Annotation(kSelectedNode) != selected || cluster.Find(selected) == nullptr);
 }
 
 }  // namespace
@@ -35,6 +50,13 @@ void Scheduler::Lead() {
   watches_->nodes.AddHandler([this](const Value& old, const Value& now) { OnNode(old, now); });
   watches_->namespaces.AddHandler([this](const Value& old, const Value& now) { OnNamespace(old, now); });
   watches_->claims.AddHandler([this](const Value& old, const Value& now) { OnClaim(old, now); });
+  // A new volume may arrive after the claim that is bound to it.
+  watches_->volumes.AddHandler([this](const Value& old, const Value&) {
+    if (!old.is_null()) return;
+    for (const auto& [key, pod] : awaiting_volumes_) {
+      if (HasAllVolumes(*pod, cluster_.copies())) queue_.Add(pod, env_.Now());
+    }
+  });
   watches_->attachments.AddHandler([this](const Value& old, const Value& now) { cluster_.ChangeAttachment(old, now); });
   for (client::Informer* storage : watches_->storage()) {
     storage->AddHandler([this](const Value& old, const Value& now) { Changed({Change::Kind::kStorage, old, now}); });
@@ -124,12 +146,14 @@ void Scheduler::OnNamespace(const Value& old, const Value& now) {
   Wake();
 }
 
-// Pods that wait for a volume of this claim are decided on again.
+// A pod that waits for volumes keeps its node until it has all of them, or until that has failed. If it were decided on
+// in between, another pod could take the node to which its volumes are being bound.
 void Scheduler::OnClaim(const Value& old, const Value& now) {
   const api::MetadataView claim(now.is_null() ? old : now);
+  const bool has_failed = HasLostItsNode(api::MetadataView(old), api::MetadataView(now), cluster_);
   for (const auto& [key, pod] : awaiting_volumes_) {
     const bool uses = pod->ns == claim.Namespace() && std::ranges::find(pod->claims, claim.Name()) != pod->claims.end();
-    if (uses) queue_.Add(pod, env_.Now());
+    if (uses && (has_failed || HasAllVolumes(*pod, cluster_.copies()))) queue_.Add(pod, env_.Now());
   }
 }
 

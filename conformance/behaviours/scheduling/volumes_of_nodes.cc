@@ -1,4 +1,6 @@
 // Where the volumes of pods let them run.
+#include <algorithm>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/nodes/nodes.h"
 #include "conformance/behaviours/storage/storage.h"
@@ -56,6 +58,27 @@ BEHAVIOUR("scheduling/volumes/take-their-pods-to-their-zone") {
     t.MustCreate(kPods, Using(PodForLabel(name, "mark", mark), claim));
     t.ExpectEq(AwaitBound(t, name), east, "the node in the volume's zone");
   }
+}
+
+BEHAVIOUR("scheduling/volumes/keep-the-node-while-they-are-bound") {
+  const std::string node = BareNode(t, {.cpu = "4"});
+  const std::string group = t.UniqueName("class");
+  t.MustCreate(kStorageClasses, Named(group)
+                                    .With("provisioner", "kubernetes.io/no-provisioner")
+                                    .With("volumeBindingMode", "WaitForFirstConsumer"));
+  const std::vector<std::string> names = {"a", "b", "c", "d", "e"};
+  for (const std::string& name : names) {
+    t.MustCreate(kPersistentVolumes, HostVolume(t.UniqueName(name), group, "1Gi"));
+    t.MustCreate(kPersistentVolumeClaims, Claim(name, group, "1Gi"));
+  }
+  // A scheduler that restarts may forget the reservation.
+  t.Once([&] {
+    for (const std::string& name : names)
+      t.MustCreate(kPods, Using(WithRequest(PodFor(name, node), "cpu", "2500m"), name));
+    t.Eventually("one pod gets the node", [&] { return std::ranges::any_of(t.MustList(kPods), IsBound); });
+    t.Always("only one claim is bound",
+             [&] { return std::ranges::count_if(t.MustList(kPersistentVolumeClaims), SaysBound) <= 1; });
+  });
 }
 
 BEHAVIOUR("scheduling/volumes/wait-for-room-in-the-storage") {
