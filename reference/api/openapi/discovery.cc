@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "reference/api/openapi/version_order.h"
+#include "reference/base/sha.h"
+#include "reference/base/strings.h"
 
 namespace kp::api {
 namespace {
@@ -103,6 +105,13 @@ Value GroupEntry(const std::string& group, const std::vector<std::string>& versi
   return Obj({{"name", group}, {"versions", Value::Array(std::move(entries))}, {"preferredVersion", preferred}});
 }
 
+// Source: k8s.io/apiserver pkg/endpoints/discovery, StorageVersionHash.
+std::string StorageVersionHash(const Kind& kind) {
+  constexpr size_t kBytes = 8;
+  const GroupVersionKind stored = kind.stored_as.value_or(kind.gvk);
+  return Base64Encode(Sha256(stored.group + "/" + stored.version + "/" + stored.kind).substr(0, kBytes));
+}
+
 Value LegacyResource(const Kind& kind) {
   Value resource = Obj({{"name", kind.plural},
                         {"singularName", kind.singular},
@@ -111,6 +120,7 @@ Value LegacyResource(const Kind& kind) {
                         {"verbs", Strings(kind.verbs)}});
   if (!kind.short_names.empty()) resource = resource.With("shortNames", Strings(kind.short_names));
   if (!kind.categories.empty()) resource = resource.With("categories", Strings(kind.categories));
+  if (!kind.storage.empty()) resource = resource.With("storageVersionHash", StorageVersionHash(kind));
   return resource;
 }
 

@@ -66,6 +66,7 @@ TEST(Discovery, LegacyResourcesHaveTheirOtherNames) {
   const Value thing = (*ApiResourceListDocument(Sample(), {"", "v1"}))["resources"][0];
   EXPECT_EQ(ToJson(thing),
             R"({"kind":"Thing","name":"things","namespaced":true,"shortNames":["th"],"singularName":"thing",)"
+            R"("storageVersionHash":"Gq/QE7B2+9w=",)"
             R"("verbs":["create","delete","deletecollection","get","list","patch","update","watch"]})");
   const Value deployment = (*ApiResourceListDocument(Sample(), {"apps", "v1"}))["resources"][0];
   EXPECT_EQ(ToJson(deployment["categories"]), R"(["all"])");

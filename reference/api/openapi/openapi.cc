@@ -50,6 +50,11 @@ Value Content(const std::vector<std::string_view>& media_types, std::string_view
   return Value::Object(std::move(content));
 }
 
+// Go omits an empty list, so a document that has one changes when a client decodes and encodes it.
+Value WithParameters(const Value& holder, Value parameters) {
+  return parameters.empty() ? holder : holder.With("parameters", std::move(parameters));
+}
+
 class Paths {
  public:
   explicit Paths(const GroupVersion& group_version) : root_("/" + OpenApiPath(group_version)) {}
@@ -80,11 +85,11 @@ class Paths {
   }
 
   static Value Operation(std::string_view action, const GroupVersionKind& gvk, Value parameters) {
-    return Obj(
+    const Value operation = Obj(
         {{"x-kubernetes-action", action},
          {"x-kubernetes-group-version-kind", Gvk(gvk)},
-         {"parameters", std::move(parameters)},
          {"responses", Obj({{"200", Obj({{"description", "OK"}})}, {"401", Obj({{"description", "Unauthorized"}})}})}});
+    return WithParameters(operation, std::move(parameters));
   }
 
   static Value Read(const Kind& kind, std::string_view action, const GroupVersionKind& gvk) {
@@ -127,7 +132,7 @@ class Paths {
     if (named) parameters.push_back(PathParameter("name", "Name of the " + kind.gvk.kind + "."));
     if (kind.namespaced && !all_namespaces)
       parameters.push_back(PathParameter("namespace", "Namespace of the object."));
-    paths_.push_back({Key(path), operations.With("parameters", Value::Array(std::move(parameters)))});
+    paths_.push_back({Key(path), WithParameters(operations, Value::Array(std::move(parameters)))});
   }
 
   std::string root_;
