@@ -194,6 +194,8 @@ ApiResult<std::string> HttpProxy::AddressOf(const Call& call, const ProxyName& w
 
 bool HttpProxy::IsKubelet(const Call& call, const ProxyName& wanted) const {
   if (call.info.resource != "nodes") return false;
+  // A bundled kubelet also serves the standard port, although its Node reports another one.
+  if (wanted.port == "10250") return true;
   const ApiResult<std::string> kubelet = kubelets_.AddressOf(wanted.name);
   return wanted.port.empty() || (kubelet.ok() && kubelet->ends_with(":" + wanted.port));
 }
