@@ -4,6 +4,7 @@
 #include <set>
 
 #include "reference/base/strings.h"
+#include "reference/metrics/page.h"
 
 namespace kp::apiserver {
 
@@ -40,7 +41,33 @@ void Health::Add(std::string name, Check check, bool ready_only) {
   checks_.push_back({std::move(name), std::move(check), ready_only});
 }
 
+// Source: https://kubernetes.io/docs/reference/instrumentation/slis/
+std::string Health::Indicators() const {
+  metrics::Page page;
+  page.Gauge("kubernetes_healthcheck", "Whether each health check passed when it last ran.");
+  for (const Named& named : checks_) {
+    for (const auto& [endpoint, results] : named.by_endpoint) {
+      page.Add(results.is_healthy, metrics::Labels({{"name", named.name}, {"type", endpoint}}));
+    }
+  }
+  page.Counter("kubernetes_healthchecks_total", "The runs of each health check by result.");
+  for (const Named& named : checks_) {
+    for (const auto& [endpoint, results] : named.by_endpoint) {
+      for (const auto& [status, count] : results.by_status) {
+        page.Add(count, metrics::Labels({{"name", named.name}, {"status", status}, {"type", endpoint}}));
+      }
+    }
+  }
+  page.Gauge("process_start_time_seconds", "The Unix time at which these counts began.")
+      .Add(std::chrono::duration<double>(started_.time_since_epoch()).count());
+  return page.Take();
+}
+
 bool Health::Serve(const SharedCall& call) {
+  if (call->info.path == "/metrics/slis") {
+    call->AnswerText(200, metrics::kContentType, Indicators());
+    return true;
+  }
   std::string_view path = std::string_view(call->info.path).substr(1);
   const std::string endpoint(path.substr(0, path.find('/')));
   if (endpoint != "healthz" && endpoint != "livez" && endpoint != "readyz") return false;
@@ -53,13 +80,17 @@ bool Health::Serve(const SharedCall& call) {
   auto run = std::make_shared<Run>();
   run->call = call;
   run->endpoint = endpoint;
-  for (const Named& named : checks_) {
+  for (Named& named : checks_) {
     if (named.ready_only && endpoint != "readyz") continue;
     const size_t at = run->lines.size();
     run->lines.push_back("[+]" + named.name + " excluded: ok\n");
     if (excluded.erase(named.name) > 0) continue;
     ++run->left;
-    named.check([run, at, name = named.name](const std::string& failure) {
+    named.check([run, at, &named](const std::string& failure) {
+      const std::string& name = named.name;
+      Results& results = named.by_endpoint[run->endpoint];
+      results.is_healthy = failure.empty();
+      ++results.by_status[failure.empty() ? "success" : "error"];
       run->well = run->well && failure.empty();
       run->lines[at] = failure.empty() ? "[+]" + name + " ok\n" : "[-]" + name + " failed: reason withheld\n";
       run->Finish();

@@ -35,6 +35,19 @@ TEST(Health, SaysWhichCheckFails) {
   EXPECT_EQ(Ask(t, "/livez/ping"), "200 ok");
 }
 
+TEST(Health, CountsTheResultsOfEachCheck) {
+  TestServer t;
+  Ask(t, "/livez");
+  t.store->failure = Status(Code::kUnavailable, "connection lost");
+  Ask(t, "/livez");
+  const std::string page = Ask(t, "/metrics/slis");
+  for (const char* sample : {R"(kubernetes_healthcheck{name="etcd",type="livez"} 0)",
+                             R"(kubernetes_healthchecks_total{name="etcd",status="error",type="livez"} 1)",
+                             R"(kubernetes_healthchecks_total{name="ping",status="success",type="livez"} 2)"}) {
+    EXPECT_NE(page.find(sample), std::string::npos) << sample << page;
+  }
+}
+
 TEST(Health, ChecksHavePathsOfTheirOwn) {
   TestServer t;
   EXPECT_EQ(Ask(t, "/readyz/informer-sync"), "200 ok");

@@ -4,6 +4,7 @@
 
 #include "reference/api/codecs/plain_text.h"
 #include "reference/apiserver/addresses/service_ranges.h"
+#include "reference/apiserver/kinds/feature_gates.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/strings.h"
 
@@ -190,6 +191,9 @@ Result<ServerOptions> ReadOptions(const CommandLine& line, runtime::Disk& disk) 
   const Result<int> release = EmulatedRelease(line.emulated_version);
   if (!release.ok()) return release.status();
   options.release = *release;
+  const Result<FeatureGates> gates = ParseFeatureGates(line.feature_gates);
+  if (!gates.ok()) return gates.status();
+  options.admission.feature_gates = gates->enabled;
   options.max_requests_in_flight = static_cast<size_t>(std::max(1, line.max_in_flight));
   if (Status s = ReadStore(line, disk, options.store); !s.ok()) return s;
   if (Status s = ReadTls(line, disk, options.tls); !s.ok()) return s;

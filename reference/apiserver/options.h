@@ -59,6 +59,7 @@ struct CommandLine {
   bool bootstrap_tokens = false;
   int max_in_flight = 600;
   std::vector<std::string> emulated_version;
+  std::vector<std::string> feature_gates;
 };
 
 // kInvalidArgument in one line: the flag and what is wrong with it.

@@ -17,6 +17,7 @@
 #include "reference/apiserver/custom/custom_kinds.h"
 #include "reference/apiserver/fairness/fairness.h"
 #include "reference/apiserver/health.h"
+#include "reference/apiserver/kinds/feature_gates.h"
 #include "reference/apiserver/metrics.h"
 #include "reference/apiserver/nodes/http_proxy.h"
 #include "reference/apiserver/nodes/metrics_api.h"
@@ -269,6 +270,8 @@ void ServerImpl::ServePath(const SharedCall& call) {
   if (call->info.path == "/metrics") {
     metrics::Page page;
     metrics_.Write(page, storage_);
+    fairness_.WriteMetrics(page);
+    WriteGateMetrics(page, options_.admission.feature_gates);
     // A server that does not listen is a part of some other program.
     if (http_ != nullptr) metrics::AddProcess(page, env_.disk());
     return call->AnswerText(200, metrics::kContentType, page.Take());
@@ -316,6 +319,7 @@ ServerImpl::ServerImpl(runtime::Env& env, const ServerOptions& options, std::uni
       pod_metrics_api_(env, storage_, registry_, kubelets_, options.visit_pods),
       aggregator_(env, storage_, registry_, options.proxy_tls, options.visit_pods),
       random_(env.random().Fork("apiserver/requests")),
+      health_(env.Wall()),
       compaction_(env, *store_, options.compaction_interval) {
   storage_.SetAllocator(api::BuiltinKind("", "v1", "Service"), addresses_);
   AddHealthChecks();

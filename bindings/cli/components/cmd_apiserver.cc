@@ -11,6 +11,7 @@
 #include "bindings/cli/envtest/upstream_help.h"
 #include "fixtures/user/environment/user_network.h"
 #include "reference/apiserver/admission/plugin_names.h"
+#include "reference/apiserver/kinds/feature_gates.h"
 #include "reference/apiserver/options.h"
 #include "reference/apiserver/server.h"
 #include "reference/base/architecture.h"
@@ -49,9 +50,13 @@ void AddAccessFlags(Flags& flags, apiserver::AccessFlags& access) {
 }
 
 // These are not errors, because most command lines use them to enable what this server has anyway.
-void WarnOfIgnoredApiFlags(const Flags& flags) {
+void WarnOfIgnoredApiFlags(const Flags& flags, const apiserver::CommandLine& line) {
+  const Result<apiserver::FeatureGates> gates = apiserver::ParseFeatureGates(line.feature_gates);
+  if (gates.ok() && !gates->unsupported.empty()) {
+    (void)Complain("apiserver", "warning: --feature-gates has no effect for " + Join(gates->unsupported, ", "), kPass);
+  }
   for (const std::string& name : flags.ignored()) {
-    if (name != "feature-gates" && name != "runtime-config" && name != "admission-control") continue;
+    if (name != "runtime-config" && name != "admission-control") continue;
     (void)Complain("apiserver", "warning: --" + name + " has no effect, so the API may differ from what you asked for",
                    kPass);
   }
@@ -105,6 +110,7 @@ void AddFlags(Flags& flags, apiserver::CommandLine& line, std::vector<std::strin
   flags.Boolean("enable-bootstrap-token-auth", &line.bootstrap_tokens);
   flags.Integer("max-requests-inflight", &line.max_in_flight);
   flags.List("emulated-version", &line.emulated_version);
+  flags.List("feature-gates", &line.feature_gates);
 }
 
 Status CheckPlugins(runtime::Env& env, const std::vector<std::string>& enabled) {
@@ -154,7 +160,7 @@ int RunApiserver(int argc, char** argv) {
     return kPass;
   }
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("apiserver", status.message(), kUsage);
-  WarnOfIgnoredApiFlags(flags);
+  WarnOfIgnoredApiFlags(flags, line);
   if (!issuers.empty()) line.issuer = issuers.front();
   if (!network.empty() && line.advertise_address.empty()) {
     return Complain("apiserver",

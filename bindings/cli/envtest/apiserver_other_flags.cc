@@ -25,7 +25,6 @@ constexpr const char* kApiserverSettings[] = {
     "etcd-readycheck-timeout",
     "event-ttl",
     "external-hostname",
-    "feature-gates",
     "goaway-chance",
     "http2-max-streams-per-connection",
     "kubelet-timeout",

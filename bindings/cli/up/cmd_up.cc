@@ -10,6 +10,7 @@
 #include "bindings/cli/components/node_rules.h"
 #include "bindings/cli/components/scheduler_config.h"
 #include "bindings/cli/store/up_store.h"
+#include "bindings/cli/up/bundled_gates.h"
 #include "bindings/cli/up/chaos_control.h"
 #include "bindings/cli/up/forked_cluster.h"
 #include "bindings/cli/up/monitoring_folder.h"
@@ -146,6 +147,7 @@ struct UpOptions {
   std::string monitoring;   // a folder for the files of Prometheus
   apiserver::AuditFlags audit;
   StockFlags stock;
+  std::vector<std::string> feature_gates;
   bool real_containers = false;
   bool api_faults = false;
   std::string timeout;
@@ -162,6 +164,7 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   flags.Integer("members", &up.cluster.members);
   flags.Integer("apiservers", &up.cluster.apiservers);
   up.stock.AddTo(flags);
+  flags.List("feature-gates", &up.feature_gates);  // here, the flag does not need --kubernetes
   flags.Boolean("real-containers", &up.real_containers);
   flags.Integer("port", &up.cluster.apiserver_port);
   flags.Text("data-dir", &up.cluster.data_dir);
@@ -230,7 +233,9 @@ Status ChooseStock(UpOptions& up) {
   if (cluster.apiservers > 1 && (up.store_only || cluster.static_control_plane)) {
     return wrong("--apiservers cannot be used with --store-only or --static-pods");
   }
-  if (Status usable = up.stock.Check(up.real_containers); !usable.ok() || !up.stock.given()) return usable;
+  if (Status usable = up.stock.Check(up.real_containers); !usable.ok()) return usable;
+  if (up.store_only && !up.feature_gates.empty()) return wrong("--feature-gates cannot be used with --store-only");
+  if (!up.stock.given()) return CheckBundledGates(up.feature_gates);
   if (up.runtime.empty()) up.runtime = "simulated";
   const bool on_nodes = up.stock.Has(fixtures::StockComponent::kKubelet);
   for (const auto& [flag, is_given] : {std::pair("--store-only", up.store_only),
@@ -465,6 +470,7 @@ int RunUp(int argc, char** argv) {
   const Result<fixtures::StockOptions> stock = up.stock.Resolve();
   if (!stock.ok()) return Complain("up", stock.status().message(), kEnvironment);
   options.stock = *stock;
+  options.stock.feature_gates = up.feature_gates;
   options.stock_start_timeout = *budget;
   CompleteOptions(up);
   const Status entry = KubeconfigEntry::Check(up.kubeconfig);

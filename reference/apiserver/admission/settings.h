@@ -16,6 +16,7 @@ struct AdmissionSettings {
   std::vector<std::string> disabled;  // "PodSecurity", "ServiceAccount" and those of webhooks can be
   PodSecuritySettings pod_security;
   bool allow_privileged = true;
+  std::vector<std::string> feature_gates;  // the enabled ones of kinds/feature_gates.h
   // That Services can have, the primary one first. The server takes them from its ranges.
   std::vector<api::IpFamily> service_families = {api::IpFamily::kIpv4};
 

@@ -134,6 +134,21 @@ void Fairness::Admit(const SharedCall& call, runtime::Task then) {
   env_.After(kPatience, alive_.Wrap([this, number] { GiveUp(number); }));
 }
 
+// Source: https://kubernetes.io/docs/concepts/cluster-administration/flow-control/#metrics
+void Fairness::WriteMetrics(metrics::Page& page) const {
+  const auto add = [&](int Seats::Usage::*amount) {
+    for (const auto& [level, uid] : level_uids_) {
+      page.Add(seats_.UsageOf(level).*amount, metrics::Labels({{"priority_level", level}}));
+    }
+  };
+  page.Gauge("apiserver_flowcontrol_nominal_limit_seats", "The seats that belong to each priority level.");
+  add(&Seats::Usage::nominal);
+  page.Gauge("apiserver_flowcontrol_current_executing_seats", "The occupied seats of each priority level.");
+  add(&Seats::Usage::executing);
+  page.Gauge("apiserver_flowcontrol_current_inqueue_requests", "The queued requests of each priority level.");
+  add(&Seats::Usage::queued);
+}
+
 void Fairness::GiveUp(uint64_t number) {
   if (!seats_.Withdraw(number)) return;
   const auto guest = waiting_.extract(number);

@@ -14,6 +14,7 @@
 #include "reference/apiserver/rest/call.h"
 #include "reference/apiserver/storage/storage.h"
 #include "reference/base/text_hash.h"
+#include "reference/metrics/page.h"
 #include "reference/runtime/env.h"
 
 namespace kp::apiserver {
@@ -24,6 +25,7 @@ class Fairness {
 
   // Runs `then` when it is the turn of `call`, or refuses it.
   void Admit(const SharedCall& call, runtime::Task then);
+  void WriteMetrics(metrics::Page& page) const;
 
  private:
   struct Guest {

@@ -13,6 +13,7 @@
 #include "reference/apiserver/apply/field_managers.h"
 #include "reference/apiserver/auth/node_restriction.h"
 #include "reference/apiserver/kinds/core/pod/pod_defaults.h"
+#include "reference/apiserver/kinds/feature_gates.h"
 #include "reference/apiserver/kinds/gated_values.h"
 #include "reference/apiserver/rest/body.h"
 #include "reference/apiserver/rest/metadata_rules.h"
@@ -143,6 +144,7 @@ namespace {
 ApiResult<Value> AdmittedNew(const HookContext& context, const api::Kind& kind, const Value& object) {
   const KindHooks& hooks = HooksOf(kind);
   Value built = StampNew(kind, WithoutGatedValues(kind, object, Value()), *context.random, context.now);
+  if (context.admission != nullptr) built = WithoutDisabledFields(kind, context.admission->feature_gates, built, {});
   if (kind.HasStatus() && !hooks.created_with_status) built = api::KeepStatus(kind, built, Value());
   if (hooks.prepare_create) built = hooks.prepare_create(context, built);
   built = WithDefaults(kind, built);

@@ -14,6 +14,7 @@
 #include "reference/apiserver/auth/node_restriction.h"
 #include "reference/apiserver/custom/object_rules.h"
 #include "reference/apiserver/custom/write_conversions.h"
+#include "reference/apiserver/kinds/feature_gates.h"
 #include "reference/apiserver/kinds/gated_values.h"
 #include "reference/apiserver/kinds/older_rules.h"
 #include "reference/apiserver/rest/body.h"
@@ -152,7 +153,9 @@ bool TakesAnyPrefix(const api::Kind& kind) {
                                          "Service",
                                          "ServiceCIDR",
                                          "StatefulSet"};
-  return std::ranges::find(kKinds, kind.gvk.kind) != std::end(kKinds);
+  constexpr std::string_view kSince37[] = {"DeviceClass", "Event", "Job", "NetworkPolicy", "ReplicationController"};
+  const bool is_newer = kind.today == nullptr || kind.release >= 37;
+  return std::ranges::count(kKinds, kind.gvk.kind) > 0 || (is_newer && std::ranges::count(kSince37, kind.gvk.kind) > 0);
 }
 
 // What `old` was stored with does not keep it from being changed elsewhere: an older release allowed it. Rules that see
@@ -206,6 +209,7 @@ ApiResult<Value> AdmittedChange(const HookContext& context, const api::Kind& kin
   const KindHooks& hooks = HooksOf(kind);
   Value built = TakeTarget(kind, target, KeepIdentity(object, old), old);
   if (!target.status) built = WithoutGatedValues(kind, built, old);
+  if (context.admission != nullptr) built = WithoutDisabledFields(kind, context.admission->feature_gates, built, old);
   if (ApiStatus status = RestrictNodeUpdate(context, kind, built, old); !status.ok()) return status;
   if (hooks.prepare_update && target.object()) built = hooks.prepare_update(context, built, old);
   if (hooks.prepare_status && target.status) built = hooks.prepare_status(context, built, old);
