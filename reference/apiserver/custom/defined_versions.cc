@@ -130,6 +130,10 @@ void CheckVersion(const Checked& spec, size_t index, FieldCauses& causes) {
   const Checked version = spec["versions"].Item(index);
   const api::NameErrors errors = api::CheckDns1035Label(version["name"].text());
   if (!errors.empty()) version["name"].Invalid(Join(errors, ","));
+  // Kubernetes repeats the first name in its internal field spec.version.
+  if (!errors.empty() && index == 0 && !version["name"].empty()) {
+    spec["version"].Holding(version["name"].value()).Invalid(Join(errors, ","));
+  }
   CheckDeprecation(version);
   CheckSchemaOfVersion(spec, index, causes);
   if (const auto subresources = PartOf(spec, index, "subresources", "subresources"))

@@ -148,6 +148,22 @@ void CheckInitResourcesStay(const Checked& spec, const Value& old) {
   }
 }
 
+// Fields that an update does not validate again, mostly because they are immutable.
+struct CheckedAtCreation {
+  int since;  // the first release in which this was observed
+  std::string_view kind;
+  std::string_view prefix;
+};
+
+constexpr CheckedAtCreation kCheckedAtCreation[] = {
+    {0, "StatefulSet", "spec.volumeClaimTemplates["},
+    {37, "CustomResourceDefinition", "metadata.name"},
+    {37, "Job", "spec.template.metadata.labels["},
+    {37, "PersistentVolumeClaim", "spec.dataSource.apiGroup"},
+    {37, "PersistentVolumeClaim", "spec.dataSourceRef.apiGroup"},
+    {37, "ResourceClaim", "spec."},
+};
+
 constexpr OlderRule kOlderRules[] = {
     {37, "autoscaling", "HorizontalPodAutoscaler", CheckMinReplicas},
     {36, "", "Service", CheckServiceName},
@@ -179,17 +195,14 @@ FieldCauses AsOfRelease(const api::Kind& kind, const Value& object, FieldCauses 
 }
 
 FieldCauses UpdateAsOfRelease(const api::Kind& kind, const Value& object, const Value& old, FieldCauses causes) {
-  if (kind.gvk.kind == "StatefulSet") {
-    // No release validates the claim templates again.
-    const auto is_in_claim = [](const FieldCause& cause) {
-      return cause.field.starts_with("spec.volumeClaimTemplates[");
-    };
-    std::erase_if(causes, is_in_claim);
-    if (kind.today != nullptr && kind.release < 37) JoinImmutableFields(causes);
+  for (const CheckedAtCreation& rule : kCheckedAtCreation) {
+    if (causes.empty() || rule.kind != kind.gvk.kind || (kind.today != nullptr && kind.release < rule.since)) continue;
+    std::erase_if(causes, [&](const FieldCause& cause) { return cause.field.starts_with(rule.prefix); });
   }
   if (kind.gvk.kind == "Pod" && kind.today != nullptr && kind.release < 36 && causes.empty()) {
     CheckInitResourcesStay(Checked(object["spec"], "spec", causes), old["spec"]);
   }
+  if (kind.gvk.kind == "StatefulSet" && kind.today != nullptr && kind.release < 37) JoinImmutableFields(causes);
   if (kind.gvk.kind == "CSINode" && kind.today != nullptr && kind.release < 35) {
     CheckAllocatableStays(Checked(object["spec"]["drivers"], "spec.drivers", causes), old["spec"]["drivers"]);
   }
@@ -199,6 +212,7 @@ FieldCauses UpdateAsOfRelease(const api::Kind& kind, const Value& object, const 
 bool IsWarningOfLater(std::string_view warning, const api::Kind& kind) {
   if (kind.today == nullptr) return false;
   if (warning.starts_with("spec.externalIPs is deprecated")) return kind.release < 36;
+  if (warning.starts_with("spec.serviceAccountTokenInSecrets")) return kind.release < 35;
   if (warning.find("PreferClose is deprecated") != std::string_view::npos) return kind.release < 35;
   const size_t deprecated = warning.find("deprecated");
   const size_t release = deprecated == std::string_view::npos ? deprecated : warning.find("v1.", deprecated);

@@ -1,4 +1,4 @@
-// Source: the answers of kube-apiserver 1.34.3, and pkg/apis/*/validation of the releases up to 1.37.
+// Source: the answers of kube-apiserver 1.34.3 and 1.37.3, and pkg/apis/*/validation of the releases up to 1.37.
 #include "reference/apiserver/kinds/reported_causes.h"
 
 #include <algorithm>
@@ -60,6 +60,12 @@ void Rename(const api::Kind& kind, int release, FieldCause& cause) {
   }
   if (release < 37 && kind.gvk.group == "resource.k8s.io" && StartOfEnding(cause.field, ".constraints[]"))
     cause.field += ".matchAttribute";
+  if (release >= 37 && cause.reason == kDuplicate) {
+    const bool names_key =
+        StartOfEnding(cause.field, "status.reservedFor[].uid") ||
+        (kind.gvk.kind == "PodDisruptionBudget" && StartOfEnding(cause.field, "status.conditions[].type"));
+    if (names_key) cause.field.resize(cause.field.rfind('.'));
+  }
   if (release >= 35) return;
   if (kind.gvk.kind == "RuntimeClass" && cause.reason != kDuplicate &&
       cause.field.starts_with("scheduling.tolerations[")) {
@@ -78,15 +84,27 @@ bool IsBelow(std::string_view field, std::string_view parent) {
 
 // The contents of a volume source, handler or backend that is forbidden as a second choice are not checked.
 void DropBelowSecondChoices(FieldCauses& causes) {
+  constexpr std::string_view kConflicts[] = {"may not specify more than 1", "is forbidden when subject kind is not",
+                                             "cannot set both resource and service", "exactly one of url or service"};
   std::vector<std::string> forbidden;
   for (const FieldCause& cause : causes) {
-    const bool is_second = cause.message.find("may not specify more than 1") != std::string::npos ||
-                           cause.message.find("is forbidden when subject kind is not") != std::string::npos;
-    if (is_second) forbidden.push_back(cause.field);
+    const auto says = [&](std::string_view words) { return cause.message.find(words) != std::string::npos; };
+    // All members of a projected volume's source are checked.
+    if (std::ranges::any_of(kConflicts, says) && !says("per source")) forbidden.push_back(cause.field);
   }
   std::erase_if(causes, [&](const FieldCause& cause) {
     return std::ranges::any_of(forbidden, [&](const std::string& parent) { return IsBelow(cause.field, parent); });
   });
+}
+
+// Declarative validation also refuses a member of a union if the discriminator is invalid.
+void CheckUnionsOfLevel(const Checked& spec) {
+  const auto check = [](const Checked& parent, const char* member, std::string_view one, std::string_view other) {
+    const std::string_view type = parent["type"].text();
+    if (type != one && type != other && parent[member].is_set()) parent[member].Forbidden("");
+  };
+  check(spec, "limited", "Limited", "Exempt");
+  check(spec["limited"]["limitResponse"], "queuing", "Queue", "Reject");
 }
 
 // An invalid volume does not exist for the containers that use it.
@@ -115,6 +133,9 @@ FieldCauses AsReported(const api::Kind& kind, const Value& object, FieldCauses c
                  [&](const Checked& spec) { AddUsesOfInvalidVolumes(spec, found); });
   }
   const int release = kind.today == nullptr ? kNewestRelease : kind.release;
+  if (release >= 37 && kind.gvk.kind == "PriorityLevelConfiguration") {
+    CheckUnionsOfLevel(Checked(object["spec"], "spec", causes));
+  }
   for (FieldCause& cause : causes) Rename(kind, release, cause);
   return causes;
 }

@@ -171,6 +171,22 @@ TEST(StockAnswers, SomeRulesChangedWithRelease37) {
   EXPECT_EQ(newest.Patch(kSets, "spec: {serviceName: other}"), "422 spec.serviceName");
 }
 
+TEST(StockAnswers, AnUpdateOfAnImmutablePartReportsOnlyTheImmutability) {
+  Stock stock(37);
+  const std::string jobs = "/apis/batch/v1/namespaces/default/jobs";
+  ASSERT_EQ(stock.Create(jobs, "spec: {template: {" + PodWith("restartPolicy: Never") + "}}"), "201");
+  EXPECT_EQ(stock.Patch(jobs, "spec: {template: {metadata: {labels: {job-name: b}}}}"), "422 spec.template");
+  const std::string claims = "/apis/resource.k8s.io/v1/namespaces/default/resourceclaims";
+  ASSERT_EQ(stock.Create(claims, "spec: {devices: {requests: [{name: r, exactly: {deviceClassName: c}}]}}"), "201");
+  EXPECT_EQ(stock.Patch(claims, "spec: {devices: {requests: [{}]}}"), "422 spec");
+}
+
+TEST(StockAnswers, AllMembersOfAProjectionAreValidated) {
+  EXPECT_EQ(Stock(37).Create(
+                kPods, PodWith("volumes: [{name: v, projected: {sources: [{secret: {}, configMap: {name: a}}]}}]")),
+            "422 spec.volumes[0].projected.sources[0] spec.volumes[0].projected.sources[0].secret.name");
+}
+
 TEST(StockAnswers, AnObjectOfARemovedVersionCannotBeRead) {
   const std::string definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
   const auto version = [](const std::string& name, const std::string& storage) {

@@ -117,6 +117,21 @@ FieldCauses ValidateSlice(const Value& object) {
   return causes;
 }
 
+// The v1 API ignores writes to deprecatedTopology. Source: kubernetes pkg/registry/discovery/endpointslice/strategy.go.
+Value PrepareSlice(const HookContext& /*context*/, const Value& object) {
+  Value out = object;
+  const Value& endpoints = object["endpoints"];
+  for (size_t i = 0; i < endpoints.size(); ++i) {
+    if (!endpoints[i].Has("deprecatedTopology")) continue;
+    out = out.With("endpoints", out["endpoints"].WithItem(i, endpoints[i].Without("deprecatedTopology")));
+  }
+  return out;
+}
+
+Value PrepareSliceUpdate(const HookContext& context, const Value& object, const Value& old) {
+  return object["endpoints"] == old["endpoints"] ? object : PrepareSlice(context, object);
+}
+
 }  // namespace
 
 KindHooks EndpointsHooks() {
@@ -127,7 +142,11 @@ KindHooks EndpointsHooks() {
 }
 
 KindHooks EndpointSliceHooks() {
-  return {.validate = ValidateSlice, .warn = WarnOfSlice, .generation_covers = "labels"};
+  return {.prepare_create = PrepareSlice,
+          .prepare_update = PrepareSliceUpdate,
+          .validate = ValidateSlice,
+          .warn = WarnOfSlice,
+          .generation_covers = "labels"};
 }
 
 }  // namespace kp::apiserver

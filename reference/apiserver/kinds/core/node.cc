@@ -193,12 +193,17 @@ Value PrepareUpdate(const HookContext&, const Value& object, const Value& old) {
   return old["spec"]["configSource"].is_null() ? object.Without({"spec", "configSource"}) : object;
 }
 
+Value PrepareStatus(const HookContext&, const Value& object, const Value& old) {
+  return object["status"].Has("config") && !old["status"].Has("config") ? object.Without({"status", "config"}) : object;
+}
+
 }  // namespace
 
 KindHooks NodeHooks() {
   return {.defaults = Defaults,
           .prepare_create = PrepareCreate,
           .prepare_update = PrepareUpdate,
+          .prepare_status = PrepareStatus,
           .admit_create = AdmitCreate,
           .validate = Validate,
           .validate_update = ValidateUpdate,

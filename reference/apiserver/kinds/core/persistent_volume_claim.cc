@@ -2,6 +2,7 @@
 // ValidatePersistentVolumeClaimUpdate, plugin/pkg/admission/storage.
 #include <algorithm>
 
+#include "reference/api/object_rules.h"
 #include "reference/api/policy/default_class.h"
 #include "reference/api/quantity.h"
 #include "reference/apiserver/kinds/core/limits.h"
@@ -73,9 +74,14 @@ ApiResult<Value> AdmitCreate(const HookContext& context, const Value& object) {
 
 Quantity Asked(const Value& object) { return Quantity::OrZero(object["spec"]["resources"]["requests"]["storage"]); }
 
+FieldCauses ValidateUpdate(const Value& object, const Value& old);
+
 // LimitRanger and PersistentVolumeClaimResize. LimitRanges exempt a terminating claim, so that it can lose its
 // finalizers.
 ApiResult<Value> AdmitUpdate(const HookContext& context, const Value& object, const Value& old) {
+  // Both plugins run after validation, which will refuse such a change.
+  static const api::Kind& kind = api::BuiltinKind("", "v1", "PersistentVolumeClaim");
+  if (!ValidateUpdate(object, api::ApplyDefaults(kind, old)).empty()) return object;
   if (old["metadata"]["deletionTimestamp"].empty()) {
     const ApiStatus limited = CheckLimits(LimitRangesIn(context, object), "persistentvolumeclaims", object);
     if (!limited.ok()) return limited;

@@ -55,6 +55,14 @@ Value DefaultPodTemplate(const Value& object) {
 
 FieldCauses ValidatePodTemplate(const Value& object) { return CheckPodTemplate(object["template"], "template"); }
 
+std::vector<std::string> WarnOfStoredTemplate(const Value& object, const Value& old) {
+  if (object["template"] == old["template"]) return {};
+  FieldCauses causes;
+  Warnings out;
+  WarnOfPodTemplate(Checked(object["template"], "template", causes), out);
+  return out.texts;
+}
+
 }  // namespace
 
 KindHooks ReplicationControllerHooks() {
@@ -66,7 +74,10 @@ KindHooks ReplicationControllerHooks() {
 }
 
 KindHooks PodTemplateHooks() {
-  return {.defaults = DefaultPodTemplate, .validate = ValidatePodTemplate, .returns_deleted = true};
+  return {.defaults = DefaultPodTemplate,
+          .validate = ValidatePodTemplate,
+          .warn = WarnOfStoredTemplate,
+          .returns_deleted = true};
 }
 
 }  // namespace kp::apiserver

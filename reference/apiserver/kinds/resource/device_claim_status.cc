@@ -31,7 +31,16 @@ void CheckRequestName(const Checked& name, const std::set<std::string>& known) {
   name.Invalid("must be the name of a request in the claim or the name of a request and a subrequest separated by '/'");
 }
 
+bool IsLowercaseUuid(std::string_view text) {
+  constexpr std::string_view kShape = "00000000-0000-0000-0000-000000000000";
+  return std::ranges::equal(text, kShape, [](char c, char shape) {
+    return shape == '-' ? c == '-' : (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
+  });
+}
+
 void CheckDevice(const Checked& device) {
+  const Checked share = device["shareID"];
+  if (share.is_set() && !IsLowercaseUuid(share.text())) share.Invalid("must be a lowercase UUID in 8-4-4-4-12 format");
   if (!device["driver"].empty()) CheckDriverName(device["driver"]);
   CheckPoolName(device["pool"]);
   if (!device["device"].empty()) device["device"].Invalid(api::CheckDns1123Label(device["device"].text()));

@@ -118,10 +118,12 @@ void CheckConstraint(const Checked& constraint, const std::set<std::string>& req
     return constraint.Required(
         "exactly one of \"matchAttribute\" or \"distinctAttribute\" is required, but multiple fields are set");
   }
-  const Checked attribute = match.is_set() ? match : distinct;
-  CheckAttributeName(attribute, attribute.text());
-  if (attribute.text().find('/') == std::string_view::npos) {
-    attribute.Invalid("a fully qualified name must be a domain and a name separated by a slash");
+  for (const Checked& attribute : {match, distinct}) {
+    if (!attribute.is_set()) continue;
+    CheckAttributeName(attribute, attribute.text());
+    if (attribute.text().find('/') == std::string_view::npos) {
+      attribute.Invalid("a fully qualified name must be a domain and a name separated by a slash");
+    }
   }
 }
 
@@ -173,17 +175,34 @@ ObjectKey NamespaceOf(const Value& object) {
 std::vector<ObjectKey> References(const Value& object) { return {NamespaceOf(object)}; }
 
 // Devices that others use are only for namespaces that are marked for it.
+ApiStatus CheckAdminAccess(const HookContext& context, const Value& object, std::string_view kind,
+                           const std::string& place) {
+  if (context.Find(NamespaceOf(object))["metadata"]["labels"][kAdminLabel].AsString() == "true") return {};
+  return ApiStatus::Invalid(
+      "resource.k8s.io", kind, object["metadata"]["name"].AsString(),
+      {api::ForbiddenCause(place + ".adminAccess", "admin access to devices requires the `" + std::string(kAdminLabel) +
+                                                       ": true` label on the containing namespace")});
+}
+
 ApiResult<Value> Admit(const HookContext& context, const Value& object, const Value& spec, std::string_view kind) {
   const auto& requests = spec["devices"]["requests"].items();
   const auto wants_admin = [](const Value& request) { return request["exactly"]["adminAccess"].AsBool(); };
   const auto found = std::ranges::find_if(requests, wants_admin);
   if (found == requests.end()) return object;
-  if (context.Find(NamespaceOf(object))["metadata"]["labels"][kAdminLabel].AsString() == "true") return object;
   const std::string place = api::IndexPath("spec.devices.requests", static_cast<size_t>(found - requests.begin()));
-  return ApiStatus::Invalid(
-      "resource.k8s.io", kind, object["metadata"]["name"].AsString(),
-      {api::ForbiddenCause(place + ".adminAccess", "admin access to devices requires the `" + std::string(kAdminLabel) +
-                                                       ": true` label on the containing namespace")});
+  if (ApiStatus status = CheckAdminAccess(context, object, kind, place); !status.ok()) return status;
+  return object;
+}
+
+// An existing allocation is immutable, and stays valid if the namespace loses its label.
+ApiStatus AdmitAllocation(const HookContext& context, const Value& object, const Value& old) {
+  if (!old["status"]["allocation"].is_null()) return {};
+  const Value& results = object["status"]["allocation"]["devices"]["results"];
+  for (size_t i = 0; i < results.size(); ++i) {
+    if (!results[i]["adminAccess"].AsBool()) continue;
+    return CheckAdminAccess(context, object, "ResourceClaim", api::IndexPath("status.allocation.devices.results", i));
+  }
+  return {};
 }
 
 ApiResult<Value> AdmitClaim(const HookContext& context, const Value& object) {
@@ -199,6 +218,7 @@ KindHooks ResourceClaimHooks() {
   return {.defaults = FillClaim,
           .references = References,
           .admit_create = AdmitClaim,
+          .admit_status = AdmitAllocation,
           .validate = ValidateClaim,
           .validate_status = CheckDeviceClaimStatus,
           .validate_ignores_status = true,

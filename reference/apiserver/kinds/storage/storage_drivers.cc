@@ -69,6 +69,15 @@ FieldCauses ValidateDriverUpdate(const Value& object, const Value& old) {
   return causes;
 }
 
+std::vector<std::string> WarnOfDriver(const Value& object, const Value& old) {
+  const Value& spec = object["spec"];
+  const bool has_new_requests = !spec["tokenRequests"].empty() && spec["tokenRequests"] != old["spec"]["tokenRequests"];
+  if (!has_new_requests || spec.Has("serviceAccountTokenInSecrets")) return {};
+  return {
+      "spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent possible "
+      "logging of tokens in volume attributes"};
+}
+
 // Unlike those of other kinds, a new one has no generation.
 api::ApiResult<Value> CountChange(const HookContext&, const Value& object, const Value& old) {
   if (object["spec"] == old["spec"]) return object;
@@ -133,6 +142,7 @@ KindHooks CsiDriverHooks() {
   return {.admit_update = CountChange,
           .validate = ValidateDriver,
           .validate_update = ValidateDriverUpdate,
+          .warn = WarnOfDriver,
           .version_required = true,
           .returns_deleted = true};
 }
