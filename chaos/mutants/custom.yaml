@@ -196,3 +196,10 @@
   by: [api/custom/kinds-are-in-aggregated-discovery]
   in: reference/custom/custom_kind.cc
   replace: kind.short_names = Texts(names["shortNames"]);
+
+- name: storage-version-hash-is-of-the-served-version
+  breaks: discovery hashes the served version instead of the storage version
+  by: [api/discovery/storage-version-hash-follows-the-storage-version]
+  in: reference/api/openapi/discovery.cc
+  replace: kind.stored_as.value_or(kind.gvk)
+  with: kind.gvk

@@ -29,3 +29,9 @@
   in: reference/apiserver/fairness/fairness.cc
   replace: "case Seats::Turn::kNever: return call->Answer(TooMany());"
   with: "case Seats::Turn::kNever: return Start(std::move(guest));"
+
+- name: fairness-has-no-metrics
+  breaks: the metrics of the API server lack the priority levels
+  by: [api/fairness/metrics-show-the-seats-of-a-level]
+  in: reference/apiserver/server.cc
+  replace: fairness_.WriteMetrics(page);

@@ -119,3 +119,15 @@
   in: reference/apiserver/rest/watch.cc
   replace: 'request.failure = page.error();'
   with: 'return call->Answer(page.error());'
+
+- name: openapi-has-empty-parameter-lists
+  breaks: the OpenAPI documents change when a Go client decodes and encodes them
+  by: [api/discovery/openapi-omits-empty-parameter-lists]
+  in: reference/api/openapi/openapi.cc
+  replace: 'parameters.empty() ? holder :'
+
+- name: health-metrics-never-show-success
+  breaks: /metrics/slis shows a check that passed as unhealthy
+  by: [api/server/health-checks-are-published-as-metrics]
+  in: reference/apiserver/health.cc
+  replace: results.is_healthy = failure.empty();

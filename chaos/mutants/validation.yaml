@@ -277,3 +277,23 @@
   by: [api/kind/each-is-kept-until-it-is-deleted]
   in: reference/apiserver/kinds/storage/volume_attributes_class.cc
   replace: if (root[field].value() == old[field]) continue;
+
+- name: update-keeps-disabled-fields
+  breaks: an update can set a field whose feature gate is disabled
+  by: [validation/feature-gates/disabled-fields-are-dropped]
+  in: reference/apiserver/rest/update.cc
+  replace: WithoutDisabledFields(kind, context.admission->feature_gates, built, old)
+  with: WithoutDisabledFields(kind, context.admission->feature_gates, built, built)
+
+- name: endpointslice-keeps-deprecated-topology
+  breaks: an EndpointSlice stores deprecatedTopology
+  by: [validation/endpointslices/deprecated-topology-is-ignored]
+  in: reference/apiserver/kinds/core/endpoints.cc
+  replace: .Without("deprecatedTopology")
+
+- name: allocation-grants-admin-access-anywhere
+  breaks: the status of a ResourceClaim can grant admin access in any namespace
+  by: [validation/resourceclaims/allocation-results]
+  in: reference/apiserver/kinds/resource/resource_claim.cc
+  replace: '!old["status"]["allocation"].is_null()'
+  with: old["status"]["allocation"].is_null()

@@ -45,3 +45,12 @@
   when: the user sends 20 requests concurrently
   then: some requests are served, and the others are rejected with 429 and a Retry-After header
   runs_on: [sim, process]
+
+- id: api/fairness/metrics-show-the-seats-of-a-level
+  level: should
+  source: ["https://kubernetes.io/docs/concepts/cluster-administration/flow-control/#metrics"]
+  since: "1.29"
+  given: a client that may read the metrics of the API server
+  when: a PriorityLevelConfiguration is created
+  then: the metric apiserver_flowcontrol_nominal_limit_seats has a sample for that level
+  runs_on: [sim, process, remote]

@@ -108,6 +108,29 @@ BEHAVIOUR("api/server/health") {
   MustSend(t, "GET", "/livez/no-such-check", 404, {.accept = "*/*"});
 }
 
+BEHAVIOUR("api/server/health-checks-are-published-as-metrics") {
+  // The two requests may reach different API servers.
+  t.Eventually("/metrics/slis has the result of the check ping", [&] {
+    (void)Send(t, "GET", "/livez", {.accept = "*/*"});
+    const Exchange page = Send(t, "GET", "/metrics/slis", {.accept = "*/*"});
+    if (page.status == 403) t.NotApplicable("the metrics of the API server cannot be read");
+    const auto has = [&](std::string_view sample) { return page.text.find(sample) != std::string::npos; };
+    return has(R"(kubernetes_healthcheck{name="ping",type="livez"} 1)") &&
+           has(R"(kubernetes_healthchecks_total{name="ping",status="success",type="livez"})");
+  });
+}
+
+BEHAVIOUR("api/discovery/openapi-omits-empty-parameter-lists") {
+  const Value document = MustSend(t, "GET", "/openapi/v3/apis/coordination.k8s.io/v1", 200).body;
+  t.Expect(!document["paths"].empty(), "the document has paths");
+  for (const api::Member& path : document["paths"].members()) {
+    const std::string what = "no empty list of parameters in " + std::string(path.key.text());
+    for (const api::Member& part : path.value.members()) {
+      t.Expect(part.value != Value::EmptyArray() && part.value["parameters"] != Value::EmptyArray(), what);
+    }
+  }
+}
+
 BEHAVIOUR("api/server/version") {
   Value version = MustSend(t, "GET", "/version", 200).body;
   t.ExpectEq(version["major"], "1", "major");

@@ -99,6 +99,17 @@ BEHAVIOUR("api/fairness/refuses-what-is-too-much") {
   });
 }
 
+BEHAVIOUR("api/fairness/metrics-show-the-seats-of-a-level") {
+  const auto metrics = [&] { return Send(t, "GET", "/metrics", {.accept = "*/*"}); };
+  if (metrics().status != 200) t.NotApplicable("the metrics of the API server cannot be read");
+  const std::string level = t.UniqueName("level");
+  const Value limited = Obj({{"nominalConcurrencyShares", 1}, {"limitResponse", Obj({{"type", "Reject"}})}});
+  t.MustCreate(kPriorityLevelConfigurations,
+               Named(level).With("spec", Obj({{"type", "Limited"}, {"limited", limited}})));
+  const std::string sample = "apiserver_flowcontrol_nominal_limit_seats{priority_level=\"" + level + "\"}";
+  t.Eventually("the metrics have " + sample, [&] { return metrics().text.find(sample) != std::string::npos; });
+}
+
 BEHAVIOUR("api/fairness/tells-of-missing-levels") {
   const std::string name = t.UniqueName("flow");
   const std::string level = t.UniqueName("level");
