@@ -56,7 +56,7 @@ class KeywordCheck {
     OneOf(kMapType, schema_[kMapType], {"atomic", "granular"});
     if (schema_.Has(kListType)) MustBe("type", "array", "if x-kubernetes-list-type is specified");
     OneOf(kListType, schema_[kListType], {"atomic", "set", "map"});
-    if (schema_.Has(kListKeys)) MustBe(kListType, "map", "if x-kubernetes-list-map-keys is non-empty");
+    if (!schema_[kListKeys].empty()) MustBe(kListType, "map", "if x-kubernetes-list-map-keys is non-empty");
     const std::string type = schema_[kListType].str();
     if (type == "set") Set();
     if (type == "map") MapList();

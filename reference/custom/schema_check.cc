@@ -237,6 +237,7 @@ FieldCauses CheckRootForStatus(const Value& schema, const std::string& path) {
                               "nullable",
                               "x-kubernetes-embedded-resource",
                               "x-kubernetes-int-or-string",
+                              "x-kubernetes-list-type",
                               "x-kubernetes-map-type",
                               "$schema",
                               "$ref",

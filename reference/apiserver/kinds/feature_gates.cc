@@ -84,6 +84,7 @@ class GateFilter {
         continue;
       }
       if (field->message == nullptr || field->message->newest() < kFirstGatedRelease || member.value.empty()) continue;
+      if (field->message->is_kind) continue;  // the claim templates of a StatefulSet keep their status
       const Value kept = FilteredField(*field, member.value);
       if (kept.SameNode(member.value)) continue;
       // Kubernetes removes a lifecycle that had only a stop signal, but keeps other pointers.

@@ -60,6 +60,10 @@ void Rename(const api::Kind& kind, int release, FieldCause& cause) {
   }
   if (release < 37 && kind.gvk.group == "resource.k8s.io" && StartOfEnding(cause.field, ".constraints[]"))
     cause.field += ".matchAttribute";
+  if (kind.gvk.kind == "CustomResourceDefinition" && cause.field.ends_with(".$schema")) {
+    constexpr std::string_view kRoot = "openAPIV3Schema";
+    cause.field.resize(cause.field.find(kRoot) + kRoot.size());
+  }
   if (release >= 37 && cause.reason == kDuplicate) {
     const bool names_key =
         StartOfEnding(cause.field, "status.reservedFor[].uid") ||
@@ -79,13 +83,15 @@ void Rename(const api::Kind& kind, int release, FieldCause& cause) {
 }
 
 bool IsBelow(std::string_view field, std::string_view parent) {
-  return field.size() > parent.size() && field.starts_with(parent) && field[parent.size()] == '.';
+  return field.size() > parent.size() && field.starts_with(parent) &&
+         (field[parent.size()] == '.' || field[parent.size()] == '[');
 }
 
 // The contents of a volume source, handler or backend that is forbidden as a second choice are not checked.
 void DropBelowSecondChoices(FieldCauses& causes) {
   constexpr std::string_view kConflicts[] = {"may not specify more than 1", "is forbidden when subject kind is not",
-                                             "cannot set both resource and service", "exactly one of url or service"};
+                                             "cannot set both resource and service", "exactly one of url or service",
+                                             "may not be set for ExternalName services"};
   std::vector<std::string> forbidden;
   for (const FieldCause& cause : causes) {
     const auto says = [&](std::string_view words) { return cause.message.find(words) != std::string::npos; };

@@ -89,6 +89,8 @@ TEST(StockAnswers, OfNewObjects) {
       {admission + "validatingadmissionpolicybindings", "spec: {policyName: a, validationActions: [Deny, Deny]}",
        "422 spec.validationActions[1]"},
       {kServices, "spec: {ipFamilyPolicy: '', ports: [{port: 80}]}", "422 spec.ipFamilyPolicy"},
+      {kServices, "spec: {ipFamilies: [IPv4, IPv4], ports: [{port: 80}]}", "422 spec.ipFamilies[1]"},
+      {kServices, "spec: {type: ExternalName, externalName: a, ipFamilies: [a]}", "422 spec.ipFamilies"},
       {kPods, PodWith("preemptionPolicy: ''"), "403"},
       {kPods, PodWith("overhead: {}"), "403"},
       {kPods,

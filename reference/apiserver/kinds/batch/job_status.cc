@@ -112,7 +112,8 @@ class StatusCheck {
     if (finished && !counted && (TurnedFinished() || Changed({"uncountedTerminatedPods"}))) {
       uncounted.Invalid("must be empty for finished job");
     }
-    if (status_["ready"].number() > status_["active"].number() && Changed({"ready", "active"})) {
+    if (status_["ready"].is_set() && status_["ready"].number() > status_["active"].number() &&
+        Changed({"ready", "active"})) {
       status_["ready"].Invalid("cannot set more ready pods than active");
     }
   }

@@ -97,6 +97,7 @@ FieldCauses CheckFamilies(const Value& service) {
   for (size_t i = 1; i < families.size(); ++i) {
     if (families[i] == families[i - 1]) causes.push_back(api::DuplicateCause(api::IndexPath(path, i), families[i]));
   }
+  if (!causes.empty()) return causes;  // the policy is only compared with valid lists
   if (policy == Value("SingleStack") && (families.size() > 1 || spec["clusterIPs"].size() > 1)) {
     causes.push_back(api::InvalidCause(
         "spec.ipFamilyPolicy", policy,

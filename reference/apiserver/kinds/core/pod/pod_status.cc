@@ -119,6 +119,9 @@ FieldCauses CheckPodStatusUpdate(const Value& object, const Value& old) {
   CheckEnds(now["ephemeralContainerStatuses"], before["ephemeralContainerStatuses"], spec, "ephemeralContainers");
   CheckClaims(now["resourceClaimStatuses"], spec["resourceClaims"]);
   CheckAddresses(now["podIPs"]);
+  if (now["podIP"].empty() && !now["podIPs"].empty()) {
+    now["podIPs"].Invalid("podIP and podIPs must either both be set or both be unset");
+  }
   CheckAddresses(now["hostIPs"]);
   if (const Checked hosts = now["hostIPs"]; !hosts.empty() && hosts.Item(0)["ip"].text() != now["hostIP"].text()) {
     hosts.Item(0)["ip"].Invalid("must be equal to `hostIP`");
