@@ -170,23 +170,24 @@ BEHAVIOUR("services/slices/hold-a-hundred-endpoints") {
   // No node takes these pods, and somebody else says where they are. Only such a Service lists them.
   t.MustCreate(kServices, Service("s", Web()).With({"spec", "publishNotReadyAddresses"}, true));
   constexpr int kPodsOfWeb = 101;
+  std::vector<size_t> found;
+  const auto count_endpoints = [&] {
+    found.clear();
+    for (const Value& slice : SlicesOf(t, "s")) found.push_back(slice["endpoints"].size());
+    std::ranges::sort(found);
+    return std::accumulate(found.begin(), found.end(), size_t{0});
+  };
   for (int i = 1; i <= kPodsOfWeb; ++i) {
+    // New endpoints that do not all fit into an existing slice go to a new one together.
+    if (i == kPodsOfWeb) t.Eventually("100 pods are listed", [&] { return count_endpoints() == 100; });
     const std::string name = "p" + std::to_string(i);
     const std::string address = "192.0.2." + std::to_string(i);
     t.MustCreate(kPods, WithLabels(IdlePod(name), Web()));
     const Value status = Obj({{"podIP", address}, {"podIPs", Arr({Obj({{"ip", address}})})}});
     t.Must(t.Patch(kPods, name, client::PatchType::kMerge, Obj({{"status", status}}), "status"), "say its address");
   }
-  std::vector<size_t> found;
-  t.Eventually("one slice is full, and another has the last pod", [&] {
-    found.clear();
-    for (const Value& slice : SlicesOf(t, "s")) found.push_back(slice["endpoints"].size());
-    std::ranges::sort(found);
-    const bool are_full =
-        std::accumulate(found.begin(), found.end(), size_t{0}) == kPodsOfWeb &&
-        std::all_of(found.begin() + 1, found.end(), [&](size_t size) { return size == found.back(); });
-    return are_full && (found.back() == 100 || IsRemote(t));
-  });
+  t.Eventually("one slice is full, and another has the last pod",
+               [&] { return count_endpoints() == kPodsOfWeb && (found.back() == 100 || IsRemote(t)); });
   if (found.back() != 100) t.NotApplicable("the controller manager runs with another --max-endpoints-per-slice");
 }
 
