@@ -658,6 +658,12 @@
     - function: void DeviceClaims::AskToUnprepare
       replace: need_ == Need::kAlways
       with: 'true'
+- name: kubelet-serves-no-node-logs
+  breaks: /logs/ of a kubelet is not found
+  by: [pods/logs/are-among-the-logs-of-their-node]
+  in: reference/kubelet/server/server.cc
+  replace: request.path.starts_with("/logs/")
+  with: 'false'
 - name: kubelet-counts-exits-without-their-code
   breaks: the metric of terminated containers has the exit code 0 for all
   by: [monitoring/kubelet/counts-terminated-containers]

@@ -56,3 +56,12 @@
   then: its log and its termination message are exactly what it wrote
   needs: [nodes>=1, logs]
   runs_on: [sim, process, remote]
+
+- id: pods/logs/are-among-the-logs-of-their-node
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet.go"]
+  given: a container that has written a line
+  when: /logs/ of its kubelet is browsed through the proxy subresource of the Node
+  then: the listings lead to pods/NAMESPACE_POD_UID/CONTAINER/0.log, which has that line
+  needs: [nodes>=1, logs]
+  runs_on: [sim, process]  # other clusters may disable this endpoint

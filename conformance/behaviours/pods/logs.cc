@@ -113,4 +113,16 @@ BEHAVIOUR("pods/logs/options-have-bounds") {
   }
 }
 
+BEHAVIOUR("pods/logs/are-among-the-logs-of-their-node") {
+  t.KeepContainersAlive();
+  t.MustCreate(client::kPods, WithPolicy(PodOf("p", {Container("c", {"sh", "-c", "echo hello; exit 0"})}), "Never"));
+  const Value pod = AwaitPhase(t, "p", "Succeeded");
+  std::string path = "/api/v1/nodes/" + pod["spec"]["nodeName"].str() + "/proxy/logs/";
+  const std::string entries[] = {"pods/", t.ns() + "_p_" + UidOf(pod) + "/", "c/", "0.log", "stdout F hello"};
+  for (const std::string& entry : entries) {
+    t.Eventually(path + " has " + entry, [&] { return Send(t, "GET", path).text.find(entry) != std::string::npos; });
+    path += entry;
+  }
+}
+
 }  // namespace kp::conformance
