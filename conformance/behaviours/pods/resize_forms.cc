@@ -101,7 +101,7 @@ BEHAVIOUR("pods/resize/is-refused-for-windows") {
 BEHAVIOUR("pods/resize/is-refused-with-pod-level-resources") {
   const Value pod = IdlePod("p").With({"spec", "containers"}, Arr({Sized("c", R"({"requests": {"cpu": "20m"}})")}));
   t.MustCreate(kPods, pod.With({"spec", "resources", "requests", "cpu"}, "100m"));
-  t.ExpectInvalid(ResizeOf(t, "c", R"({"requests": {"cpu": "30m"}})"), "spec", "pods with pod-level resources");
+  t.ExpectError(ResizeOf(t, "c", R"({"requests": {"cpu": "30m"}})"), 422, "Invalid", "pods with pod-level resources");
 }
 
 BEHAVIOUR("pods/resize/cannot-change-the-resize-policy") {
