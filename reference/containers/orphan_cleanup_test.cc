@@ -29,10 +29,10 @@ class OrphanCleanupTest : public testing::Test {
     const Result<int> pid = Spawn("/bin/sh", {"sh", "-c", "read x", word}, {reader_.get(), kNullFile, kNullFile});
     EXPECT_EQ(pid.status(), Status::Ok());
     if (!pid.ok()) return 0;
-    // The kernel shows its words a moment after its start.
+    // For a moment after its start, the kernel shows this process's command line, and then an empty one.
     const std::string words = "/proc/" + std::to_string(*pid) + "/cmdline";
     // tidy: allow sleep, because no Env is told of it
-    for (int tries = 0; tries < 10'000 && ReadFile(words)->empty(); ++tries) usleep(1000);
+    for (int tries = 0; tries < 10'000 && !ReadFile(words)->ends_with(word + '\0'); ++tries) usleep(1000);
     return *pid;
   }
   void NoteSupervisor(int pid) { EXPECT_EQ(WriteFile(pod_ + "/pid", std::to_string(pid)), Status::Ok()); }
