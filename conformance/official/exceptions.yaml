@@ -36,8 +36,39 @@ left-out:
 # These expressions are searched in the message with which a test skips itself. Any other skip is a failure.
 skip-on-kubeadm:
   - reason: do not apply to their volume driver
-    tests: ["^Driver \\S+ (doesn't|does not) support"]
+    tests: ["^Driver .* doesn't support", should be covered by block volume case, work with pre-provisioned volume]
+  - reason: need zones
+    tests: ['^Requires (>= 3 zones|more than one zone)']
+  - reason: Kubernetes has disabled
+    tests: [until flakiness is resolved]
+  - reason: need an API version that is not served by default
+    tests: [^expected SelfSubjectReview API group/version]
+  - reason: need a node that is set up for them
+    tests: [runtime class handler preconfigured, not setup for userns]
 
-fail-on-kubeadm: []
+# These fail on kubeadm on the machine of the measurements, so they are no target and run only with --cluster kubeadm.
+fail-on-kubeadm:
+  - reason: expect a negative oom_score_adj, which needs CAP_SYS_RESOURCE
+    tests: ['guaranteed qos - 1 container .*\] cpu & mem restart .*resizing (only pod-level )?(cpu|mem)',
+            'guaranteed qos - 1 container .*\] (cpu|mem) restart resizing ((only pod-level )?\1|cpu & mem)']
+  - reason: need dummy network devices in the kernel
+    tests: [PrivilegedPod should enable privileged commands]
+  - reason: need a container runtime with user namespaces
+    tests: ['HostUsers (metrics should report|must create the user namespace if set to false|should mount all volumes)']
+  - reason: need a second handler of the container runtime
+    tests: [RuntimeClass with scheduling with taints]
+  - reason: need the registry content that the substitute of agnhost lacks
+    tests: [should be able to pull from private registry with secret]
 
-fail-on-bundled: []
+# These pass on kubeadm, but fail or skip themselves on the bundled cluster.
+fail-on-bundled:
+  - reason: expect the names of kube-apiserver's internal startup hooks
+    tests: [health handlers should contain necessary checks]
+  - reason: read metrics in the Protobuf format
+    tests: [NativeHistograms]
+  - reason: expect each node to have its own /var/lib/kubelet
+    tests: [Mount propagation should propagate mounts]
+  - reason: need the control plane to run in pods
+    tests: ['MetricsGrabber should grab all metrics from a (ControllerManager|Scheduler)']
+  - reason: need an API server that is not on the loopback address
+    tests: [should support exec through an HTTP proxy]
