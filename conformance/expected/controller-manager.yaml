@@ -4,17 +4,17 @@
 # deletion. The garbage collector then keeps the old owner in its graph until the controller manager restarts. The test
 # passes if the deletion still arrives through the old watch, or if the controller manager loses its Lease and restarts.
 - id: apps/replicaset/recreated-while-the-watch-was-lost
-  target: "1.32-"
-  seen: "1.32.3 and 1.34.3 if the controller manager keeps its Lease"
+  target: "1.29-"
+  seen: "1.30.3, 1.32.3 and 1.34.3 if the controller manager keeps its Lease"
   reason: "the garbage collector takes the new ReplicaSet for an update, and never deletes the pods of the old one"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/garbagecollector/graph_builder.go#L197
 - id: apps/deployment/recreated-while-the-watch-was-lost
-  target: "1.32-"
-  seen: "1.34.3 if the controller manager keeps its Lease"
+  target: "1.29-"
+  seen: "1.30.3 and 1.34.3 if the controller manager keeps its Lease"
   reason: "the garbage collector takes the new Deployment for an update, and never deletes the ReplicaSet of the old one"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/garbagecollector/graph_builder.go#L197
 - id: gc/owner/recreated-while-the-watch-was-lost
-  target: "1.32-"
+  target: "1.29-"
   seen: "1.34.3 if the controller manager keeps its Lease"
   reason: "the garbage collector takes the new owner for an update, and never deletes the dependents of the old one"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/garbagecollector/graph_builder.go#L197

@@ -46,7 +46,7 @@ constexpr const char* kTrue[] = {
     "isQuantity('1.5Gi') && !isQuantity('1.5GB')",
     "quantity('50k').isInteger() && !quantity('500m').isInteger() && quantity('50k').asInteger() == 50000",
     "quantity('500m').asApproximateFloat() == 0.5",
-    "quantity('50k').add(20).sub(quantity('10k')) == quantity('40020')",
+    "quantity('50k').add(20).sub(quantity('10k')).asInteger() == 40020",  // 1.30 finds == on quantities too costly
     "quantity('1Mi').isGreaterThan(quantity('1M')) && !quantity('1M').isGreaterThan(quantity('1M'))",
     "quantity('1M').isLessThan(quantity('1Mi')) && !quantity('1M').isLessThan(quantity('1M'))",
     "quantity('1M').compareTo(quantity('1000k')) == 0 && quantity('1').compareTo(quantity('2')) == -1",
