@@ -25,6 +25,12 @@
   by: [scheduling/devices/an-error-on-one-node-keeps-a-pod-from-all]
   in: reference/scheduler/cycle.cc
   replace: if (const auto problem = filters.CurrentProblem()) return Nowhere(*problem);
+- name: claim-status-needs-one-right
+  breaks: whoever may write the status of a ResourceClaim may allocate it and report the devices of any driver
+  by: [auth/devices/each-part-of-a-claim-status-has-its-right]
+  in: reference/apiserver/kinds/resource/device_claim_rights.cc
+  replace: return causes;
+  with: return {};
 - name: proxy-only-gets
   breaks: the proxy subresources pass every request on as a GET
   by: [services/proxy/passes-each-method-on]

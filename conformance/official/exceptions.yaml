@@ -45,6 +45,10 @@ skip-on-kubeadm:
     tests: [^expected SelfSubjectReview API group/version]
   - reason: need a node that is set up for them
     tests: [runtime class handler preconfigured, not setup for userns]
+  - reason: need cgroup v2
+    tests: [not supported on cgroupv1]
+  - reason: need three workers, which only the bundled cluster has
+    tests: [Need at least 3 schedulable nodes, number of nodes >= 3]
 
 # These fail on kubeadm on the machine of the measurements, so they are no target and run only with --cluster kubeadm.
 fail-on-kubeadm:

@@ -20,8 +20,9 @@ class DeviceFilter : public FilterState {
     if (devices_->waiting.empty()) return {};
     const auto allocated = AllocateDevices(devices_->waiting, devices_->offer, node.node);
     if (!allocated.ok()) {
-      error_ = allocated.status().message();
-      return {error_};
+      // A pool that is being updated concerns only its nodes.
+      if (allocated.status().code() != Code::kUnavailable) error_ = allocated.status().message();
+      return {allocated.status().message()};
     }
     return allocated->has_value() ? std::vector<std::string>() : std::vector<std::string>{"cannot allocate all claims"};
   }

@@ -42,7 +42,8 @@ Status AddCandidates(const std::vector<DevicePool>& pools, DeviceRequest& reques
       if (!offered.device["bindingConditions"].empty()) continue;
       Result<bool> fits = MeetsAll(request.device_class["spec"]["selectors"], offered);
       if (fits.ok() && *fits) fits = MeetsAll(request.spec["selectors"], offered);
-      if (!fits.ok()) return {fits.status().code(), "request " + request.name + ": " + fits.status().message()};
+      if (!fits.ok())
+        return {fits.status().code(), "request " + request.name + ": CEL runtime error: " + fits.status().message()};
       if (*fits && !IsRepelled(request.spec, offered.device)) request.candidates.push_back({i, &offered});
     }
   }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "reference/apiserver/kinds/hooks.h"
+#include "reference/apiserver/kinds/resource/device_claim_rights.h"
 #include "reference/apiserver/kinds/resource/device_claim_status.h"
 #include "reference/apiserver/kinds/resource/device_rules.h"
 
@@ -205,6 +206,12 @@ ApiStatus AdmitAllocation(const HookContext& context, const Value& object, const
   return {};
 }
 
+ApiStatus AdmitClaimStatus(const HookContext& context, const Value& object, const Value& old) {
+  const api::FieldCauses missing = CheckClaimStatusRights(context, object["status"], old["status"]);
+  if (missing.empty()) return AdmitAllocation(context, object, old);
+  return ApiStatus::Invalid("resource.k8s.io", "ResourceClaim", object["metadata"]["name"].AsString(), missing);
+}
+
 ApiResult<Value> AdmitClaim(const HookContext& context, const Value& object) {
   return Admit(context, object, object["spec"], "ResourceClaim");
 }
@@ -218,7 +225,7 @@ KindHooks ResourceClaimHooks() {
   return {.defaults = FillClaim,
           .references = References,
           .admit_create = AdmitClaim,
-          .admit_status = AdmitAllocation,
+          .admit_status = AdmitClaimStatus,
           .validate = ValidateClaim,
           .validate_status = CheckDeviceClaimStatus,
           .validate_ignores_status = true,
