@@ -104,7 +104,7 @@ TEST(PodStatus, HasOneAddressOfEachFamily) {
   for (const std::string list : {"podIPs", "hostIPs"}) {
     const auto judge = [&](const std::string& addresses) {
       const api::Value pod = FromYaml("status: {" + list + ": [" + addresses + "]}");
-      const api::Value with_first = pod.With({"status", "hostIP"}, pod["status"][list][0]["ip"]);
+      const api::Value with_first = pod.With({"status", list.substr(0, list.size() - 1)}, pod["status"][list][0]["ip"]);
       return Listed(CheckPodStatusUpdate(with_first, FromYaml("{}")), "status.");
     };
     ExpectComplaints(judge, {{"{ip: 10.0.0.1}", ""},
