@@ -76,3 +76,8 @@ fail-on-bundled:
     tests: ['MetricsGrabber should grab all metrics from a (ControllerManager|Scheduler)']
   - reason: need an API server that is not on the loopback address
     tests: [should support exec through an HTTP proxy]
+
+# These pass on kubeadm too. They are not run on the bundled cluster, because a crash loses the results of all tests.
+crash-on-bundled:
+  - reason: crash because the bundled kubelet reports neither usageBytes nor rssBytes
+    tests: [kubelet Clean up pods on node]

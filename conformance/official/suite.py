@@ -61,7 +61,9 @@ def select(specs: list[Spec], options: argparse.Namespace) -> list[Spec]:
     chosen = [spec for spec in specs if ("Conformance" in spec.labels) == (options.tests == "conformance")
               and re.search(options.focus, spec.name) and not (options.skip and re.search(options.skip, spec.name))]
     if options.tests == "others":
-        left_out = rules("left-out") + (rules("fail-on-kubeadm") if options.cluster == "bundled" else [])
+        left_out = rules("left-out")
+        if options.cluster == "bundled":
+            left_out = left_out + rules("fail-on-kubeadm") + rules("crash-on-bundled")
         reasons = {spec: first_reason(left_out, spec.name) for spec in chosen}
         for reason, count in collections.Counter(filter(None, reasons.values())).items():
             print(f"left out: {count} tests that {reason}")

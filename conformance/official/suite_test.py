@@ -89,7 +89,7 @@ class Selection(unittest.TestCase):
         self.assertEqual(matches(names[0] + " too"), 0)
 
     def test_each_exception_has_a_reason_and_valid_patterns(self):
-        for section in "left-out", "skip-on-kubeadm", "fail-on-kubeadm", "fail-on-bundled":
+        for section in "left-out", "skip-on-kubeadm", "fail-on-kubeadm", "fail-on-bundled", "crash-on-bundled":
             for rule in rules(section):
                 self.assertTrue(rule.reason)
                 self.assertTrue([re.compile(pattern) for pattern in rule.tests])
