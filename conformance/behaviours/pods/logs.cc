@@ -120,7 +120,8 @@ BEHAVIOUR("pods/logs/are-among-the-logs-of-their-node") {
   std::string path = "/api/v1/nodes/" + pod["spec"]["nodeName"].str() + "/proxy/logs/";
   const std::string entries[] = {"pods/", t.ns() + "_p_" + UidOf(pod) + "/", "c/", "0.log", "stdout F hello"};
   for (const std::string& entry : entries) {
-    t.Eventually(path + " has " + entry, [&] { return Send(t, "GET", path).text.find(entry) != std::string::npos; });
+    t.Eventually(path + " has " + entry,
+                 [&] { return Send(t, "GET", path, {.accept = "*/*"}).text.find(entry) != std::string::npos; });
     path += entry;
   }
 }
