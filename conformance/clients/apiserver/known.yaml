@@ -15,4 +15,3 @@
 - {case: conflicts, request: "4 ", ours: "404", reason: the 404 of Kubernetes is plain text}
 - {case: keywords, request: '{"type":"string","maxLength":"few"}', ours: cannot unmarshal, reason: the path is shorter}
 - {case: versions, request: '{"versions":[{},{}]}', ours: unique version names, reason: Kubernetes adds an error that follows from it}
-- {case: versions, request: '{"versions":[{"name":"V1"}]}', ours: DNS-1035, reason: Kubernetes repeats the error for spec.version}
