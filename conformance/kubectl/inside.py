@@ -84,4 +84,4 @@ class Inside(KubectlCase):
         self.addCleanup(self.k, f"delete clusterrole,clusterrolebinding {name}")
         self.k(f"create clusterrolebinding {name} --clusterrole={name} --serviceaccount={self.namespace}:default")
         self.assertTrue(wait_until(lambda: "\nnode_cpu_usage_seconds_total " in scrape("/metrics/resource"), 30))
-        self.assertIn("Unauthorized", scrape("/pods"))
+        self.assertIn("Forbidden", scrape("/pods"))
