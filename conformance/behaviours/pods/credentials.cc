@@ -140,10 +140,11 @@ BEHAVIOUR("pods/trust-bundles/come-by-name-and-by-signer") {
   };
   ExpectRoots(t, seen(Obj({{"name", own.name}, {"path", "roots"}})), {&own});
   ExpectRoots(t, seen(selected(Alive("yes"))), {&one, &two});
+  // In the other order, the kubelet's cache would answer for no selector as it did for the empty one.
+  ExpectRoots(t, seen(of_signer.With("optional", true)), {});
   ExpectRoots(t, seen(selected(Value())), {&one, &two, &old});
   t.Step("what does not exist, and is optional");
   ExpectRoots(t, seen(Obj({{"name", "no-such-bundle"}, {"path", "roots"}, {"optional", true}})), {});
-  ExpectRoots(t, seen(of_signer.With("optional", true)), {});
   ExpectRoots(t, seen(selected(Alive("perhaps")).With("optional", true)), {});
   t.Step("two of them in one volume");
   const Value both = PodWith("both", "clusterTrustBundle",
