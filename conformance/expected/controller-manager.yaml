@@ -82,7 +82,7 @@
   reason: "the API server refuses the controller's status, because the Job has no start time"
   link: https://github.com/kubernetes/kubernetes/issues/132144
 - id: batch/job/reports-status-during-its-back-off
-  target: "1.29-1.36"
+  target: "1.29-1.34, 1.35.0-1.35.11, 1.36.0-1.36.7"
   seen: "1.29.4, 1.30.3, 1.32.3, 1.34.3"
   reason: "the controller reports no active pods during the back-off, and since 1.32 that status is refused"
   link: https://github.com/kubernetes/kubernetes/issues/139428
