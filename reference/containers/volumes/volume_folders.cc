@@ -98,7 +98,7 @@ std::string VolumeFolders::PathOf(const std::string& pod_uid, const std::string&
 
 Status VolumeFolders::SetUp(const std::string& path, const VolumePlace& place) const {
   switch (place.kind) {
-    case Kind::kMemory: return Status::Ok();
+    case Kind::kMemory:
     case Kind::kImage: return Status::Ok();  // whoever has the image fills it
     case Kind::kDriver: return {Code::kFailedPrecondition, "no storage driver has mounted it"};
     case Kind::kMounted:

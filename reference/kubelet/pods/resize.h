@@ -31,7 +31,7 @@ struct ResizeRank {
   bool is_burstable = false;
   WallTime since{};
 
-  auto operator<=>(const ResizeRank&) const = default;
+  auto operator<=>(const ResizeRank&) const = default;  // NOLINT(modernize-use-nullptr): a bug of clang-tidy 14
 };
 ResizeRank RankOfResize(const api::Value& pod, const api::Value& wanted, WallTime since);
 
