@@ -22,7 +22,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "620b613f8fc4eb76661d6ffe0ffe4014f6efc953"
+CLEAN = "6c208fed23524ade87ce6b412a9e46da042aedb9"
 CLANG_TIDY = "clang-tidy-14"
 
 
