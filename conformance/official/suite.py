@@ -21,14 +21,17 @@ from clusters import REPORT, Suite, run_on_bundled, run_on_kubeadm
 from harness import releases
 from harness.doctor import has_real_containers
 from harness.peers import Missing
-from harness.script import argument_parser, not_run
+from harness.repository import ROOT
+from harness.script import not_run
 from images import substitutes
 from programs import suite_programs
 from specs import Spec, all_specs, first_reason, read_report, rules
 
 
 def parse_arguments() -> argparse.Namespace:
-    parser = argument_parser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--kubeproof", metavar="PROGRAM", default=str(ROOT / "build/release/kubeproof"),
+                        help="the binary (default: the one that ./kubeproof has built)")
     parser.add_argument("--tests", choices=("conformance", "others"), default="conformance")
     parser.add_argument("--cluster", choices=("bundled", "kubeadm"), default="bundled")
     parser.add_argument("--focus", metavar="REGEX", default="", help="run only the tests whose name has a match")
@@ -137,6 +140,8 @@ def judge(results: list[Spec], options: argparse.Namespace) -> bool:
 
 def main() -> int:
     options = parse_arguments()
+    if not os.access(options.kubeproof, os.X_OK):
+        not_run(f"there is no program {options.kubeproof}; `./kubeproof version` builds it")
     if os.geteuid() != 0 or not has_real_containers(options.kubeproof):
         not_run("the official tests need root and real containers")
     needed = ["go", "cc", "ip", "openssl", "apt-get"] + ["docker-registry"] * (options.cluster == "kubeadm")

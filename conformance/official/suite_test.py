@@ -9,9 +9,10 @@ import re
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from specs import NAMES_PER_FLAG, Spec, focus_flags, rules
-from suite import judge, results_of, select, shares
+from suite import judge, parse_arguments, results_of, select, shares
 
 CONFORMANCE = frozenset({"Conformance"})
 USUAL_SKIP = "Driver local doesn't support DynamicPV -- skipping"
@@ -67,6 +68,11 @@ class Verdicts(unittest.TestCase):
 
 
 class Selection(unittest.TestCase):
+    def test_the_command_of_the_readme_needs_no_argument(self):
+        with mock.patch("sys.argv", ["suite.py"]):
+            chosen = parse_arguments()
+        self.assertEqual((chosen.tests, Path(chosen.kubeproof).name), ("conformance", "kubeproof"))
+
     def test_no_rule_leaves_out_a_conformance_test(self):
         specs = [Spec("a [Disruptive]", CONFORMANCE), Spec("b [Disruptive]", frozenset()), Spec("c", frozenset())]
         self.assertEqual(quietly(select, specs, options())[0], specs[:1])
