@@ -40,6 +40,7 @@ kp_script_test(conformance/official official/suite.py ALONE PEERS TIMEOUT 10800
 kp_script_test(conformance/official/others official/suite.py ALONE PEERS TIMEOUT 10800
                ARGUMENTS --kubeproof ${KP_PROGRAM} --tests others --clusters 3 --out ${CMAKE_BINARY_DIR}/official-others)
 kp_script_test(conformance/official/verdicts official/suite_test.py ARGUMENTS)
+kp_script_test(conformance/official/confine official/confine_test.py ARGUMENTS)
 # No test may depend on the wording of a message.
 kp_test(conformance/reworded BUSY PEERS TIMEOUT 900 COMMAND kubeproof --mutant messages-are-reworded conform --backend sim
         --messages any --out reworded)
