@@ -19,8 +19,9 @@ function(kp_test name)
   endif()
   add_test(NAME ${name} COMMAND ${ARG_COMMAND} WORKING_DIRECTORY ${CMAKE_BINARY_DIR})
   set_tests_properties(${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
-  # No test downloads a release from the Kubernetes project, even if micromamba is missing.
-  set_tests_properties(${name} PROPERTIES ENVIRONMENT_MODIFICATION KUBEPROOF_KUBERNETES_MIRROR=set:off)
+  # No test downloads a release of kubeproof, or one from the Kubernetes project, even if micromamba is missing.
+  set_tests_properties(${name} PROPERTIES ENVIRONMENT_MODIFICATION
+                       "KUBEPROOF_KUBERNETES_MIRROR=set:off;KUBEPROOF_RELEASES=set:off")
   if(ARG_TIMEOUT)
     set_tests_properties(${name} PROPERTIES TIMEOUT ${ARG_TIMEOUT})
   endif()
