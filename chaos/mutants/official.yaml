@@ -284,3 +284,32 @@
   in: reference/controllers/framework/revisions.cc
   replace: 'PatchTo(AsWrittenByGo(owner.Template()))'
   with: 'PatchTo(owner.Template())'
+- name: kubelet-counts-a-restart-too-soon
+  breaks: restartCount rises although the next container has not been created
+  by: [pods/restart/count-rises-with-the-next-container]
+  in: reference/kubelet/pods/container_status.cc
+  replace: 'state.restarts - 1'
+  with: 'state.restarts'
+- name: kubelet-reports-no-rss
+  breaks: the summary of a kubelet lacks rssBytes
+  by: [pods/usage/is-in-the-kubelets-summary]
+  in: reference/kubelet/server/stats.cc
+  replace: '"rssBytes"'
+  with: '"rss"'
+- name: kubelet-takes-no-selector-for-the-empty-one
+  breaks: a projection without a label selector gets all trust bundles of the signer
+  by: [pods/trust-bundles/no-selector-differs-from-the-empty-one]
+  in: reference/kubelet/sources/trust_bundles.cc
+  replace: 'FromLabelSelector(source["labelSelector"])'
+  with: 'FromLabelSelector(source.Has("labelSelector") ? source["labelSelector"] : Value::EmptyObject())'
+- name: scheduler-ignores-held-pod-level-requests
+  breaks: the resources of a pod as a whole are given away before a resize has released them
+  by: [scheduling/fit/counts-old-pod-level-requests-until-a-resize-is-done]
+  in: reference/scheduler/pod_info.cc
+  replace: 'api::HeldPodLevelRequests(pod)'
+  with: 'view.Requests()'
+- name: statefulset-keeps-the-templates-subdomain
+  breaks: the pods of a StatefulSet without serviceName have the subdomain of the template
+  by: [apps/statefulset/replaces-the-hostname-and-the-subdomain]
+  in: reference/controllers/statefulset/identity.cc
+  replace: '.Without("subdomain")'

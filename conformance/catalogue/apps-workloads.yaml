@@ -1,5 +1,13 @@
 # StatefulSets, DaemonSets and ReplicationControllers.
 
+- id: apps/statefulset/replaces-the-hostname-and-the-subdomain
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/statefulset/stateful_set_utils.go"]
+  given: a StatefulSet without serviceName, whose template has a hostname and a subdomain
+  when: its pod is created
+  then: the pod's hostname is its name, and it has no subdomain
+  runs_on: [sim, process, remote]
+
 - id: apps/statefulset/names-pods-by-their-numbers
   level: must
   source: [UP:STS-03, RM-1.2-07, "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]

@@ -17,6 +17,16 @@
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
+- id: pods/trust-bundles/no-selector-differs-from-the-empty-one
+  level: must
+  source: ["https://kubernetes.io/docs/reference/kubernetes-api/config-and-storage-resources/volume/"]
+  since: "1.37"
+  given: a pod that has projected all ClusterTrustBundles of a signer with an empty labelSelector
+  when: another pod on the same node projects that signer's bundles without a labelSelector
+  then: its file is empty
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
+
 - id: pods/trust-bundles/are-waited-for
   level: must
   source: ["OFFICIAL:TRUST-BUNDLES"]

@@ -1,4 +1,4 @@
-# The identity and the devices of containers, and the deletion of pods that cannot start.
+# The identity, the devices and the resource usage of containers, and the deletion of pods that cannot start.
 
 - id: pods/security/status-reports-the-user
   level: must
@@ -37,4 +37,13 @@
   when: the pod is deleted
   then: it is removed
   needs: [nodes>=1]
+  runs_on: [sim, process, remote]
+
+- id: pods/usage/is-in-the-kubelets-summary
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/kubelet/pkg/apis/stats/v1alpha1/types.go"]
+  given: a running pod
+  when: the kubelet's stats summary is read through the API server's node proxy
+  then: the node, the pod and its container each have their CPU time and rate, and their memory usage, working set and RSS
+  needs: [nodes>=1, fast-time]
   runs_on: [sim, process, remote]

@@ -29,3 +29,12 @@
   then: all containers, including the init container, are restarted in place, and the pod keeps its IP address
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: pods/restart/count-rises-with-the-next-container
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go"]
+  given: a container that keeps failing
+  when: it is restarted, and later cannot be created because its ConfigMap was deleted
+  then: restartCount changes only together with containerID
+  needs: [nodes>=1, fast-time]
+  runs_on: [sim, process, remote]

@@ -476,6 +476,16 @@
   needs: [disruption]
   runs_on: [sim, process, remote]
 
+- id: scheduling/fit/counts-old-pod-level-requests-until-a-resize-is-done
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/component-helpers/resource/helpers.go"]
+  since: "1.36"
+  given: a pod whose status has a larger pod-level CPU request than its spec, as during a resize
+  when: another pod needs the difference
+  then: that pod is unschedulable until the status has the smaller request
+  needs: [disruption]
+  runs_on: [sim, process, remote]
+
 - id: scheduling/fit/ignores-an-infeasible-resize
   level: should
   source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/component-helpers/resource/helpers.go"]

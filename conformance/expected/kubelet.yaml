@@ -9,3 +9,8 @@
   seen: "1.30.3 and 1.34.3 if the container exits during the back-off of the sidecar"
   reason: "while no regular container runs, the kubelet takes the pod for uninitialized and waits for the sidecar"
   link: https://github.com/kubernetes/kubernetes/pull/136969
+- id: pods/trust-bundles/no-selector-differs-from-the-empty-one
+  target: "1.37-"
+  seen: "1.37.3"
+  reason: "both selectors have the same key in the kubelet's cache, so the second pod gets all bundles of the signer"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/clustertrustbundle/clustertrustbundle_manager.go

@@ -49,7 +49,7 @@ constexpr NamedSwitch kNeededGates[] = {
     {"HostnameOverride", "validation/pods/host-names-that-hold"},
     {"HPAScaleToZero", "autoscaling/object/goes-to-zero-"},
     {"ImageVolume", "pods/volumes/show-an-image pods/volumes/wait-for-their-image"},
-    {"InPlacePodLevelResourcesVerticalScaling", "pods/resize/pod-level-"},
+    {"InPlacePodLevelResourcesVerticalScaling", "pods/resize/pod-level- scheduling/fit/counts-old-pod-level-"},
     {"InPlacePodVerticalScaling", "pods/resize/ config/quota/counts-a-shrinking- validation/pods/resize-policies"},
     {"InPlacePodVerticalScalingInitContainers", "pods/resize/init-containers-"},
     {"JobManagedBy", "batch/job/leaves-jobs-of-other-"},

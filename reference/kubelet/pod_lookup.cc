@@ -114,8 +114,10 @@ api::ApiResult<ContainerLog> PodLookup::FindLog(const std::string& ns, const std
   }
   const std::string uid(PodView(pod).Uid());
   int64_t attempt = status.RestartCount();
-  // The next run is counted from its preparation on, but has written nothing yet.
-  const bool prepared = !waiting.is_null() && waiting["reason"].AsString() != "CrashLoopBackOff";
+  // In these cases, the status counts a run that has written nothing.
+  const bool prepared =
+      waiting["reason"].AsString() == "RunContainerError" ||
+      (!waiting.is_null() && status.LastTerminated()["reason"].AsString() == "RestartingAllContainers");
   if (prepared || (previous && waiting.is_null())) --attempt;
   const Result<std::string> path = context_.runtime.logs().LogPath(uid, container, attempt);
   if (!path.ok()) return ApiStatus::BadRequest(path.status().message());

@@ -111,8 +111,9 @@ PodInfo::PodInfo(Value object) : pod(std::move(object)) {
     scored.AddInit(own.scored, container.IsSidecar());
   }
   const Resources overhead = ResourcesOf(view.Overhead());
-  requests = asked.Total(view.Requests(), overhead);
-  const Resources score = scored.Total(view.Requests(), overhead);
+  const Value pod_level = api::HeldPodLevelRequests(pod);
+  requests = asked.Total(pod_level, overhead);
+  const Resources score = scored.Total(pod_level, overhead);
   scored_milli_cpu = score.milli_cpu;
   scored_memory = score.memory;
   milli_cpu = requests.milli_cpu;

@@ -97,9 +97,12 @@ kubelet::ContainerUsage OwnUsage() {
   std::ifstream statm("/proc/self/statm");
   uint64_t size = 0;
   uint64_t resident = 0;
-  statm >> size >> resident;
-  return {static_cast<uint64_t>(nanos(used.ru_utime) + nanos(used.ru_stime)),
-          resident * static_cast<uint64_t>(sysconf(_SC_PAGESIZE))};
+  uint64_t shared = 0;
+  statm >> size >> resident >> shared;
+  const auto page_bytes = static_cast<uint64_t>(sysconf(_SC_PAGESIZE));
+  return {.cpu_nanos = static_cast<uint64_t>(nanos(used.ru_utime) + nanos(used.ru_stime)),
+          .memory_bytes = resident * page_bytes,
+          .rss_bytes = (resident - shared) * page_bytes};
 }
 
 // For containers that really run here.

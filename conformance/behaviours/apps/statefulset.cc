@@ -75,6 +75,16 @@ BEHAVIOUR("apps/statefulset/names-pods-by-their-numbers") {
   }
 }
 
+BEHAVIOUR("apps/statefulset/replaces-the-hostname-and-the-subdomain") {
+  t.MustCreate(kStatefulSets, IdleDb(1)
+                                  .With({"spec", "serviceName"}, "")
+                                  .With({"spec", "template", "spec", "hostname"}, "own")
+                                  .With({"spec", "template", "spec", "subdomain"}, "own"));
+  const Value pod = t.EventuallyObject(kPods, "db-0", "it exists", [](const Value&) { return true; });
+  t.ExpectEq(pod["spec"]["hostname"], "db-0", "the hostname");
+  t.ExpectEq(pod["spec"]["subdomain"], Value(), "the subdomain");
+}
+
 BEHAVIOUR("apps/statefulset/starts-pods-in-order") {
   t.KeepContainersAlive();
   const auto pods = WatchPods(t, kSelector);

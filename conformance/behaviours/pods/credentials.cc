@@ -140,7 +140,7 @@ BEHAVIOUR("pods/trust-bundles/come-by-name-and-by-signer") {
   };
   ExpectRoots(t, seen(Obj({{"name", own.name}, {"path", "roots"}})), {&own});
   ExpectRoots(t, seen(selected(Alive("yes"))), {&one, &two});
-  // In the other order, the kubelet's cache would answer for no selector as it did for the empty one.
+  // The other order meets a bug of the kubelet, and has its own behaviour.
   ExpectRoots(t, seen(of_signer.With("optional", true)), {});
   ExpectRoots(t, seen(selected(Value())), {&one, &two, &old});
   t.Step("what does not exist, and is optional");
@@ -151,6 +151,18 @@ BEHAVIOUR("pods/trust-bundles/come-by-name-and-by-signer") {
                              {Obj({{"name", own.name}, {"path", "roots"}}), selected(Alive("no")).With("path", "old")},
                              {"tell", "cat", "/v/roots", "/v/old"});
   t.ExpectEq(SaidBy(t, both), own.roots + "\n" + old.roots + "\n", "both files");
+}
+
+BEHAVIOUR("pods/trust-bundles/no-selector-differs-from-the-empty-one") {
+  t.KeepContainersAlive();
+  const std::string signer = NewSigner(t);
+  const Bundle bundle = NewBundle(t, signer, "one", Alive("yes"));
+  const Value none = Obj({{"signerName", signer}, {"path", "roots"}, {"optional", true}});
+  const Value all = none.With("labelSelector", Value::EmptyObject()).With("optional", false);
+  const std::vector<std::string> read = {"tell", "cat", "/v/roots"};
+  ExpectRoots(t, SaidBy(t, PodWith("all", "clusterTrustBundle", {all}, read)), {&bundle});
+  const Value node = t.MustGet(kPods, "all")["spec"]["nodeName"];
+  ExpectRoots(t, SaidBy(t, PodWith("none", "clusterTrustBundle", {none}, read).With({"spec", "nodeName"}, node)), {});
 }
 
 BEHAVIOUR("pods/trust-bundles/are-waited-for") {

@@ -38,7 +38,9 @@ Value Resize(Context& t, const std::string& name, const Value& resources) {
   return t.Must(TryResize(t, name, resources), "resize");
 }
 
+// A container that is not running reports the resources that it will get, so it has to run.
 bool Has(const Value& pod, const Value& resources) {
+  if (StatusOf(pod, "c")["state"]["running"].is_null()) return false;
   const Value& asked = ContainerOf(pod, "c")["resources"];
   return asked["requests"] == resources["requests"] && StatusOf(pod, "c")["resources"] == asked &&
          ConditionOf(pod, kInProgress).is_null() && ConditionOf(pod, kPending).is_null();

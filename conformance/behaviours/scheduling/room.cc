@@ -96,6 +96,23 @@ BEHAVIOUR("scheduling/fit/counts-old-requests-until-a-resize-is-done") {
   AwaitBound(t, "second");
 }
 
+BEHAVIOUR("scheduling/fit/counts-old-pod-level-requests-until-a-resize-is-done") {
+  const std::string node = BareNode(t, {.cpu = "4"});
+  const auto requests = [](std::string_view cpu) { return Obj({{"requests", Obj({{"cpu", cpu}})}}); };
+  const auto report = [&](std::string_view cpu) {
+    const Value status = Obj({{"resources", requests(cpu)}, {"allocatedResources", requests(cpu)["requests"]}});
+    t.Must(t.Patch(kPods, "first", client::PatchType::kMerge, Obj({{"status", status}}), "status"),
+           "report the resources of the pod");
+  };
+  t.MustCreate(kPods, PodFor("first", node).With({"spec", "resources"}, requests("1")));
+  AwaitBound(t, "first");
+  report("3");
+  t.MustCreate(kPods, WithRequest(PodFor("second", node), "cpu", "2"));
+  AwaitUnschedulable(t, "second", "Insufficient cpu");
+  report("1");
+  AwaitBound(t, "second");
+}
+
 BEHAVIOUR("scheduling/fit/ignores-an-infeasible-resize") {
   const std::string node = BareNode(t, {.cpu = "4"});
   t.MustCreate(kPods, WithRequest(PodFor("first", node), "cpu", "3"));

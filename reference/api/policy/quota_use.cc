@@ -52,6 +52,12 @@ Value RaisedTo(Value amounts, const Value& others) {
   return amounts;
 }
 
+bool HasInfeasibleResize(const Value& pod) {
+  return std::ranges::any_of(pod["status"]["conditions"].items(), [](const Value& condition) {
+    return condition["type"].AsString() == "PodResizePending" && condition["reason"].AsString() == "Infeasible";
+  });
+}
+
 Value HeldContainer(Value container, const Value& status, bool is_infeasible) {
   for (const std::string_view part : {"requests", "limits"}) {
     Value held = RaisedTo(is_infeasible ? Value() : container["resources"][part], status["resources"][part]);
@@ -222,11 +228,24 @@ bool IsLimitOf(std::string_view limit, std::string_view resource) {
   return limit == "pods" || !IsOneOf(kOldCounts, limit) ? resource == "pods" : limit == resource;
 }
 
+// Source: k8s.io/component-helpers/resource, PodRequests.
+Value HeldPodLevelRequests(const Value& pod) {
+  const Value& requests = pod["spec"]["resources"]["requests"];
+  const Value& status = pod["status"];
+  if (requests.empty() || status["resources"].is_null()) return requests;
+  const Value held = RaisedTo(RaisedTo(HasInfeasibleResize(pod) ? Value() : requests, status["resources"]["requests"]),
+                              status["allocatedResources"]);
+  Value result = requests;
+  for (const Member& request : requests.members()) {
+    const std::string_view name = request.key.text();
+    if (held.Has(name)) result = result.With(name, held[name]);
+  }
+  return result;
+}
+
 // Source: k8s.io/component-helpers/resource, PodRequests and PodLimits.
 Value WithHeldResources(const Value& pod) {
-  const bool is_infeasible = std::ranges::any_of(pod["status"]["conditions"].items(), [](const Value& condition) {
-    return condition["type"].AsString() == "PodResizePending" && condition["reason"].AsString() == "Infeasible";
-  });
+  const bool is_infeasible = HasInfeasibleResize(pod);
   Value result = pod;
   for (const auto& [list, statuses] :
        {std::pair("containers", "containerStatuses"), {"initContainers", "initContainerStatuses"}}) {

@@ -29,6 +29,8 @@ QuotaUse PodUse(const Value& spec, std::string_view part);
 // Returns the pod with the resources that its containers hold during a resize: the larger of the old and new amounts,
 // or the old ones if the kubelet has found the resize infeasible.
 Value WithHeldResources(const Value& pod);
+// The same for the requests of the pod as a whole.
+Value HeldPodLevelRequests(const Value& pod);
 // Whether objects of `resource` may use what `limit` is about.
 bool IsLimitOf(std::string_view limit, std::string_view resource);
 // The VolumeAttributesClasses that a claim requests, has, or is changing to.

@@ -103,6 +103,8 @@ struct KindHooks {
   bool (*held)(const api::Value& object) = nullptr;
   api::Value (*mark_deleting)(const api::Value& object) = nullptr;
 
+  // Fields in which any value is accepted, whatever their schema says.
+  std::vector<std::string_view> unvalidated = {};
   // `validate` looks at metadata and spec alone: a write of the status does without it.
   bool validate_ignores_status = false;
   // A new object may bring its status along.

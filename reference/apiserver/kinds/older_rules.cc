@@ -174,12 +174,6 @@ constexpr OlderRule kOlderRules[] = {
 }  // namespace
 
 FieldCauses AsOfRelease(const api::Kind& kind, const Value& object, FieldCauses causes) {
-  if (!causes.empty() && kind.gvk.kind == "StatefulSet") {
-    // Kubernetes does not validate these fields of the template, because its controller sets them in each pod.
-    std::erase_if(causes, [](const FieldCause& cause) {
-      return cause.field == "spec.template.spec.hostname" || cause.field == "spec.template.spec.subdomain";
-    });
-  }
   if (kind.today == nullptr) return causes;
   if (kind.release < kStrictAddresses) std::erase_if(causes, IsStrictAddressRule);
   for (const OlderRule& rule : kOlderRules) {

@@ -169,7 +169,7 @@ FieldCauses CheckChanged(const api::Kind& kind, const Value& object, const Value
       api::CheckPathSegment(object["metadata"]["generateName"].AsString()).empty()) {
     std::erase_if(causes, [](const api::FieldCause& cause) { return cause.field == "metadata.generateName"; });
   }
-  Append(causes, api::Validate(kind, object, old));
+  Append(causes, CheckSchema(kind, object, old));
   if (hooks.validate && !same_for_hook) Append(causes, hooks.validate(object));
   causes = AsOfRelease(kind, object, std::move(causes));
   if (causes.empty()) return causes;

@@ -88,12 +88,20 @@ Value WithDefaults(const api::Kind& kind, const Value& object) {
   return hooks.defaults ? hooks.defaults(filled) : filled;
 }
 
+FieldCauses CheckSchema(const api::Kind& kind, const Value& object, const Value& old) {
+  FieldCauses causes = api::Validate(kind, object, old);
+  for (const std::string_view field : HooksOf(kind).unvalidated) {
+    std::erase_if(causes, [field](const api::FieldCause& cause) { return cause.field == field; });
+  }
+  return causes;
+}
+
 FieldCauses CheckObject(const api::Kind& kind, const Value& object, int release) {
   FieldCauses causes = CheckMetadata(kind, object);
   if (api::CustomSchemaOf(kind) != nullptr) {
     return CheckCustomObject({kind, object, Value(), /*of_status=*/false, release}, std::move(causes)).causes;
   }
-  for (api::FieldCause& cause : api::Validate(kind, object)) causes.push_back(std::move(cause));
+  for (api::FieldCause& cause : CheckSchema(kind, object, Value())) causes.push_back(std::move(cause));
   const KindHooks& hooks = HooksOf(kind);
   if (hooks.validate) {
     for (api::FieldCause& cause : hooks.validate(object)) causes.push_back(std::move(cause));

@@ -30,6 +30,8 @@ api::ApiResult<api::Value> WithAddress(const Call& call, const api::Value& objec
 
 // With the defaults of the schema, then those of the kind's hooks.
 api::Value WithDefaults(const api::Kind& kind, const api::Value& object);
+// The violations of the schema, but for the kind's unvalidated fields and the parts that are the same in `old`.
+api::FieldCauses CheckSchema(const api::Kind& kind, const api::Value& object, const api::Value& old);
 // All that is wrong with an object as it stands: in its metadata, by the schema, and by the kind's hooks.
 api::FieldCauses CheckObject(const api::Kind& kind, const api::Value& object, int release = kNewestRelease);
 api::ApiStatus Invalid(const api::Kind& kind, const api::Value& object, api::FieldCauses causes);

@@ -1,5 +1,6 @@
 #include "reference/containers/cri/cri_usage.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "reference/containers/cri/runtime.pb.h"
@@ -22,7 +23,11 @@ void CriUsage::Read() {
     if (!answer.ok()) return;
     for (const cri::ContainerStats& stats : answer->stats()) {
       const std::string& id = stats.attributes().id();
-      usage_[id] = {stats.cpu().usage_core_nano_seconds().value(), stats.memory().working_set_bytes().value()};
+      const uint64_t working_set = stats.memory().working_set_bytes().value();
+      usage_[id] = {.cpu_nanos = stats.cpu().usage_core_nano_seconds().value(),
+                    .memory_bytes = working_set,
+                    .inactive_bytes = std::max(stats.memory().usage_bytes().value(), working_set) - working_set,
+                    .rss_bytes = stats.memory().rss_bytes().value()};
       layer_bytes_[id] = static_cast<int64_t>(stats.writable_layer().used_bytes().value());
     }
   });

@@ -266,7 +266,9 @@ CgroupUsage Cgroup::Usage() const {
     // The working set: what cannot be given back without writing.
     const uint64_t all = number(hierarchy.unified ? "memory.current" : "memory.usage_in_bytes", "");
     const uint64_t idle = number("memory.stat", hierarchy.unified ? "inactive_file" : "total_inactive_file");
-    usage.memory_bytes = all - std::min(all, idle);
+    usage.inactive_bytes = std::min(all, idle);
+    usage.memory_bytes = all - usage.inactive_bytes;
+    usage.rss_bytes = number("memory.stat", hierarchy.unified ? "anon" : "total_rss");
   }
   return usage;
 }

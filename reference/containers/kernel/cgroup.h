@@ -45,6 +45,8 @@ struct CgroupUsage {
   uint64_t cpu_nanos = 0;
   uint64_t memory_bytes = 0;
   uint64_t processes = 0;
+  uint64_t inactive_bytes = 0;
+  uint64_t rss_bytes = 0;
 };
 
 class Cgroup {

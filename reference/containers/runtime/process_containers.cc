@@ -138,7 +138,8 @@ Result<kubelet::ContainerUsage> ProcessContainers::Usage(const std::string& id) 
   const PodSpec* pod = parts_.pods.PodOf(id);
   if (pod == nullptr) return Status(Code::kNotFound, "container not running");
   const CgroupUsage usage = Cgroup(pod->hierarchies, pod->group + "/" + id).Usage();
-  return kubelet::ContainerUsage{usage.cpu_nanos, usage.memory_bytes, usage.processes};
+  return kubelet::ContainerUsage{usage.cpu_nanos, usage.memory_bytes, usage.processes, usage.inactive_bytes,
+                                 usage.rss_bytes};
 }
 
 }  // namespace kp::containers

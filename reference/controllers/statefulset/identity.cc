@@ -60,7 +60,7 @@ Value NewStatefulPod(const StatefulSetView& set, const api::ControllerRevisionVi
   Value labels = pod["metadata"]["labels"].With(kRevisionHash, revision.Name());
   for (const api::Member& label : identity.members()) labels = labels.With(label.key.text(), label.value);
   const std::string name = NameOfPod(set, ordinal);
-  Value spec = pod["spec"].With("hostname", name);
+  Value spec = pod["spec"].With("hostname", name).Without("subdomain");
   if (!set.ServiceName().empty()) spec = spec.With("subdomain", set.ServiceName());
   if (!set.VolumeClaimTemplates().empty()) spec = spec.With("volumes", VolumesOf(set, spec, ordinal));
   const Value meta = pod["metadata"].With("name", name).With("labels", labels);

@@ -88,6 +88,13 @@ Value MountStatuses(const ContainerView& spec) {
   return Value::Array(std::move(mounts));
 }
 
+// A waiting container is still the one that ended last, and has that one's count. A restart of all containers counts at
+// once. Source: kubernetes pkg/kubelet/kubelet_pods.go, convertToAPIContainerStatuses.
+int64_t RestartCountOf(const ContainerState& state, const Value& now) {
+  const bool is_prepared = now.Has("waiting") && !state.exit && state.last;
+  return is_prepared && state.last->reason != "RestartingAllContainers" ? state.restarts - 1 : state.restarts;
+}
+
 }  // namespace
 
 Value ContainerStatusOf(const PodWorker& worker, const ContainerView& container) {
@@ -98,7 +105,7 @@ Value ContainerStatusOf(const PodWorker& worker, const ContainerView& container)
                       {"imageID", ImageIdOf(worker, container, state)},
                       {"ready", state.ready},
                       {"started", state.started},
-                      {"restartCount", state.restarts},
+                      {"restartCount", RestartCountOf(state, now)},
                       {"state", now}});
   if (!container.VolumeMounts().empty()) status = status.With("volumeMounts", MountStatuses(container));
   if (!state.id.empty()) {

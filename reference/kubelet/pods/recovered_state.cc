@@ -29,7 +29,7 @@ Termination TerminationOf(const Value& ended) {
   return exit;
 }
 
-// Waits for its restart; else it is being started already, and counted as such.
+// Waits for its restart; else it is being started already.
 bool WaitsAfterItsEnd(const Value& waiting) {
   const std::string_view reason = waiting["reason"].AsString();
   return reason == "CrashLoopBackOff" || reason == "RunContainerError";
@@ -40,7 +40,10 @@ void RecoverContainer(const ContainerStatusView& status, ContainerState& state) 
   state.tried_image = state.started_image = status.Image();
   if (!status.LastTerminated().is_null()) state.last = TerminationOf(status.LastTerminated());
   if (!status.Waiting().is_null() && state.last) {
-    if (!WaitsAfterItsEnd(status.Waiting())) return;
+    if (!WaitsAfterItsEnd(status.Waiting())) {
+      ++state.restarts;  // the status does not count a run that is being prepared
+      return;
+    }
     state.exit = std::exchange(state.last, std::nullopt);
   } else {
     state.exit = !status.Terminated().is_null()

@@ -159,9 +159,11 @@ struct FoundPod {
 };
 
 struct ContainerUsage {
-  uint64_t cpu_nanos = 0;     // since its start
-  uint64_t memory_bytes = 0;  // its working set
-  uint64_t processes = 0;     // with their threads
+  uint64_t cpu_nanos = 0;       // since its start
+  uint64_t memory_bytes = 0;    // its working set
+  uint64_t processes = 0;       // with their threads
+  uint64_t inactive_bytes = 0;  // of the page cache, beside the working set
+  uint64_t rss_bytes = 0;       // anonymous memory
 };
 
 // The identity with which a container's first process started.

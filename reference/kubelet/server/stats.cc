@@ -22,13 +22,21 @@ struct Sum {
   uint64_t cpu_nanos = 0;
   uint64_t nano_cores = 0;
   uint64_t memory_bytes = 0;
+  uint64_t inactive_bytes = 0;
+  uint64_t rss_bytes = 0;
 
   void Add(const Sum& other) {
     cpu_nanos += other.cpu_nanos;
     nano_cores += other.nano_cores;
     memory_bytes += other.memory_bytes;
+    inactive_bytes += other.inactive_bytes;
+    rss_bytes += other.rss_bytes;
   }
 };
+
+Sum SumOf(const ContainerUsage& usage, uint64_t nano_cores) {
+  return {usage.cpu_nanos, nano_cores, usage.memory_bytes, usage.inactive_bytes, usage.rss_bytes};
+}
 
 Value Number(uint64_t number) { return static_cast<int64_t>(number); }
 
@@ -37,7 +45,10 @@ Value With(const Value& object, const Sum& sum, const std::string& time) {
       .With("cpu", Obj({{"time", time},
                         {"usageNanoCores", Number(sum.nano_cores)},
                         {"usageCoreNanoSeconds", Number(sum.cpu_nanos)}}))
-      .With("memory", Obj({{"time", time}, {"workingSetBytes", Number(sum.memory_bytes)}}));
+      .With("memory", Obj({{"time", time},
+                           {"usageBytes", Number(sum.memory_bytes + sum.inactive_bytes)},
+                           {"workingSetBytes", Number(sum.memory_bytes)},
+                           {"rssBytes", Number(sum.rss_bytes)}}));
 }
 
 // As UserDefinedMetric of the API of kubelets.
@@ -98,14 +109,14 @@ std::vector<Stats::MeasuredPod> Stats::Measure() {
 Value Stats::Summary() {
   const std::string time = FormatRfc3339(env_.Wall());
   const Measured own_programs = MeasureOwn();
-  Sum node{own_programs.usage.cpu_nanos, own_programs.nano_cores, own_programs.usage.memory_bytes};
+  Sum node = SumOf(own_programs.usage, own_programs.nano_cores);
   const auto* served = dynamic_cast<const ServedMetrics*>(&pods_.runtime().containers());
   std::vector<Value> pods;
   for (const MeasuredPod& each : Measure()) {
     Sum pod;
     std::vector<Value> containers;
     for (const Measured& container : each.containers) {
-      const Sum own{container.usage.cpu_nanos, container.nano_cores, container.usage.memory_bytes};
+      const Sum own = SumOf(container.usage, container.nano_cores);
       pod.Add(own);
       containers.push_back(
           With(Obj({{"name", container.container.name}, {"startTime", FormatRfc3339(container.container.started_at)}}),

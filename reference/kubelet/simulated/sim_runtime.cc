@@ -526,7 +526,8 @@ Result<ContainerUsage> SimRuntime::Usage(const std::string& id) {
   CountBusyCpus(id, at->second);
   return ContainerUsage{.cpu_nanos = (share == nullptr ? used : share->Nanos()) + at->second.busy_nanos,
                         .memory_bytes = MemoryOf(at->second),
-                        .processes = IsUsing(at->second) ? at->second.script().processes : 1};
+                        .processes = IsUsing(at->second) ? at->second.script().processes : 1,
+                        .rss_bytes = MemoryOf(at->second)};
 }
 
 uint64_t SimRuntime::MemoryOf(const Container& container) const {

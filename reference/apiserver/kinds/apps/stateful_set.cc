@@ -130,7 +130,9 @@ KindHooks StatefulSetHooks() {
           .check_name = api::CheckDns1123Label,
           .validate = Validate,
           .validate_status = ValidateStatus,
-          .warn = Warn};
+          .warn = Warn,
+          // The controller replaces them in each pod.
+          .unvalidated = {"spec.template.spec.hostname", "spec.template.spec.subdomain"}};
 }
 
 }  // namespace kp::apiserver
