@@ -28,6 +28,13 @@ from programs import suite_programs
 from specs import Spec, all_specs, first_reason, read_report, rules
 
 
+def shard(text: str) -> tuple[int, int]:
+    match = re.fullmatch(r"([0-9]+)/([0-9]+)", text)
+    if not match or not 1 <= int(match[1]) <= int(match[2]):
+        raise argparse.ArgumentTypeError(f"expected I/N with I from 1 to N, got {text!r}")
+    return int(match[1]), int(match[2])
+
+
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--kubeproof", metavar="PROGRAM", default=str(ROOT / "build/release/kubeproof"),
@@ -36,6 +43,8 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--cluster", choices=("bundled", "kubeadm"), default="bundled")
     parser.add_argument("--focus", metavar="REGEX", default="", help="run only the tests whose name has a match")
     parser.add_argument("--skip", metavar="REGEX", help="leave out the tests whose name has a match")
+    parser.add_argument("--shard", metavar="I/N", type=shard, default=(1, 1),
+                        help="run every Nth test of the selection, starting with the Ith")
     parser.add_argument("--failed-in", metavar="DIR", type=Path, help="run only the tests that failed in that run")
     parser.add_argument("--mutant", metavar="NAME", help="enable this deliberate bug of the bundled cluster")
     parser.add_argument("--jobs", type=int, default=12, help="tests at a time (default: %(default)s)")
@@ -66,7 +75,7 @@ def select(specs: list[Spec], options: argparse.Namespace) -> list[Spec]:
     if options.tests == "others":
         left_out = rules("left-out")
         if options.cluster == "bundled":
-            left_out = left_out + rules("fail-on-kubeadm") + rules("crash-on-bundled")
+            left_out = left_out + rules("fail-on-kubeadm")
         reasons = {spec: first_reason(left_out, spec.name) for spec in chosen}
         for reason, count in collections.Counter(filter(None, reasons.values())).items():
             print(f"left out: {count} tests that {reason}")
@@ -75,7 +84,8 @@ def select(specs: list[Spec], options: argparse.Namespace) -> list[Spec]:
         earlier = json.loads((options.failed_in / "results.json").read_text(encoding="utf-8"))
         failed = {result["name"] for result in earlier if result["state"] not in ("passed", "skipped")}
         chosen = [spec for spec in chosen if spec.name in failed]
-    return chosen
+    first, step = options.shard
+    return chosen[first - 1::step]
 
 
 def shares(specs: list[Spec], count: int) -> list[list[Spec]]:
@@ -125,12 +135,18 @@ def outcome_of(spec: Spec, options: argparse.Namespace) -> str:
     return "are known to fail" if is_known else "failed"
 
 
+def is_listed_as_failing(spec: Spec, options: argparse.Namespace) -> bool:
+    return options.tests == "others" and bool(first_reason(rules(f"fail-on-{options.cluster}"), spec.name))
+
+
 def judge(results: list[Spec], options: argparse.Namespace) -> bool:
     """Prints the tests that failed, and the verdict."""
     counts = collections.Counter(outcome_of(spec, options) for spec in results)
     for spec in results:
         if outcome_of(spec, options) == "failed":
             print(f"{spec.state.upper()} {spec.name}\n    {' '.join(spec.message.split())[:300]}")
+        elif spec.state == "passed" and is_listed_as_failing(spec, options):
+            print(f"NEWS {spec.name}\n    It passed, although exceptions.yaml lists it.")
     has_passed = counts["passed"] > 0 and counts["failed"] == 0
     others = "".join(f"; {count} {what}" for what, count in counts.items() if what != "passed" and count)
     print(f"{'PASS' if has_passed else 'FAIL'}: {counts['passed']} of {len(results)} official tests of Kubernetes "

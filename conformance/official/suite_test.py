@@ -12,14 +12,15 @@ from pathlib import Path
 from unittest import mock
 
 from specs import NAMES_PER_FLAG, Spec, focus_flags, rules
-from suite import judge, parse_arguments, results_of, select, shares
+from suite import judge, parse_arguments, results_of, select, shard, shares
 
 CONFORMANCE = frozenset({"Conformance"})
 USUAL_SKIP = "Driver local doesn't support DynamicPV -- skipping"
 
 
 def options(**changes):
-    defaults = {"tests": "conformance", "cluster": "bundled", "focus": "", "skip": None, "failed_in": None}
+    defaults = {"tests": "conformance", "cluster": "bundled", "focus": "", "skip": None, "failed_in": None,
+                "shard": (1, 1)}
     return argparse.Namespace(**{**defaults, **changes})
 
 
@@ -58,6 +59,13 @@ class Verdicts(unittest.TestCase):
         self.assertFalse(quietly(judge, results({"a": "passed", "b": "skipped"}, b="needs 5 nodes"), others)[0])
         self.assertFalse(quietly(judge, results({"a": "passed", "b": "skipped"}), others)[0])
 
+    def test_a_listed_test_that_passes_is_news(self):
+        listed = "PrivilegedPod should enable privileged commands"
+        ended = results({"a": "passed", listed: "passed"})
+        has_passed, output = quietly(judge, ended, options(tests="others", cluster="kubeadm"))
+        self.assertTrue(has_passed)
+        self.assertEqual([line for line in output.splitlines() if line.startswith("NEWS")], [f"NEWS {listed}"])
+
     def test_a_run_without_a_pass_fails(self):
         self.assertFalse(quietly(judge, results({"a": "skipped"}, a=USUAL_SKIP), options(tests="others"))[0])
 
@@ -80,6 +88,13 @@ class Selection(unittest.TestCase):
         self.assertEqual(chosen, specs[2:])
         self.assertIn("left out: 1 tests that restart", output)
 
+    def test_shards_have_each_test_once(self):
+        specs = [Spec(name, CONFORMANCE) for name in "abcde"]
+        parts = [quietly(select, specs, options(shard=shard(f"{number}/2")))[0] for number in (1, 2)]
+        self.assertEqual(["".join(spec.name for spec in part) for part in parts], ["ace", "bd"])
+        for text in "0/2", "3/2", "2", "a/b", "":
+            self.assertRaises(argparse.ArgumentTypeError, shard, text)
+
     def test_clusters_share_the_serial_tests_evenly_and_none_is_empty(self):
         specs = [Spec(str(number), frozenset(["Serial"] * (number % 2))) for number in range(4)]
         self.assertEqual([[spec.name for spec in share] for share in shares(specs, 2)], [["1", "0"], ["3", "2"]])
@@ -95,7 +110,7 @@ class Selection(unittest.TestCase):
         self.assertEqual(matches(names[0] + " too"), 0)
 
     def test_each_exception_has_a_reason_and_valid_patterns(self):
-        for section in "left-out", "skip-on-kubeadm", "fail-on-kubeadm", "fail-on-bundled", "crash-on-bundled":
+        for section in "left-out", "skip-on-kubeadm", "fail-on-kubeadm", "fail-on-bundled":
             for rule in rules(section):
                 self.assertTrue(rule.reason)
                 self.assertTrue([re.compile(pattern) for pattern in rule.tests])
