@@ -127,5 +127,5 @@
   breaks: binary data need not be base64
   by: [config/configmap/binary-data-is-base64, config/secret/data-is-base64]
   in: reference/api/canonicalize.cc
-  replace: 'bytes ? *bytes : Mismatch("base64 string", value, path)'
-  with: 'bytes ? *bytes : value.is_string() ? value : Mismatch("base64 string", value, path)'
+  replace: IllegalBase64(value.AsString(), path)
+  with: std::optional(value)

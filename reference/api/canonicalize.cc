@@ -130,7 +130,8 @@ class Canonicalizer {
       case FieldType::kQuantity: return Amount(value, path);
       case FieldType::kBytes: {
         const std::optional<Value> bytes = value.is_string() ? CanonicalBase64(value) : std::nullopt;
-        return bytes ? *bytes : Mismatch("base64 string", value, path);
+        if (bytes) return bytes;
+        return value.is_string() ? IllegalBase64(value.AsString(), path) : Mismatch("base64 string", value, path);
       }
       case FieldType::kTime:
       case FieldType::kMicroTime: return Instant(field, value, path);
@@ -320,6 +321,15 @@ class Canonicalizer {
     if (got.is_number() && type.starts_with("int")) what += " " + ToJson(got);
     report_.type_errors.push_back("json: cannot unmarshal " + what + " into Go struct field " + GoField(root_, path) +
                                   " of type " + type);
+    return std::nullopt;
+  }
+
+  // The text may be a password, so the error only has a position, as in Go's encoding/base64.
+  std::optional<Value> IllegalBase64(std::string_view text, const PathNode& path) {
+    const size_t illegal =
+        text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/\r\n");
+    const size_t at = illegal == std::string_view::npos ? text.size() - text.size() % 4 : illegal;
+    report_.type_errors.push_back(path.ToString() + ": illegal base64 data at input byte " + std::to_string(at));
     return std::nullopt;
   }
 
