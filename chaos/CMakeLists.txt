@@ -36,6 +36,7 @@ kp_script_test(hunt/operator/shipped operators/hunt_shipped_test.py TIMEOUT 1500
 kp_script_test(hunt/operator/real operators/real/real_operators_test.py ALONE PEERS TIMEOUT 10800)
 kp_script_test(charts/manifests charts/manifests_test.py)
 kp_script_test(charts/helm charts/charts_test.py TIMEOUT 900 COST 60)
+kp_script_test(charts/secrets charts/secrets_test.py TIMEOUT 900)
 kp_script_test(charts/helm-3 charts/charts_test.py PEERS TIMEOUT 900 ARGUMENTS --kubeproof ${KP_PROGRAM} --helm-3)
 foreach(form manifests charts)
   kp_script_test(charts/stock-${form} charts/${form}_test.py BUSY PEERS TIMEOUT 7200

@@ -66,6 +66,11 @@ std::string PrintableProse(std::string_view text) {
   return Join(lines, " ");
 }
 
+size_t CharacterStart(std::string_view text, size_t at) {
+  while (at > 0 && (ByteAt(text, at) & 0xc0) == 0x80) --at;
+  return at;
+}
+
 std::string MarkdownText(std::string_view text) {
   const std::string line = PrintableProse(text);
   std::string out;

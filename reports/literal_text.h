@@ -14,6 +14,9 @@ std::string PrintableLines(std::string_view text);
 // Like Printable, for prose whose line breaks have no meaning: each becomes a space.
 std::string PrintableProse(std::string_view text);
 
+// The position at or before `at` where UTF-8 text can be cut without dividing a character.
+size_t CharacterStart(std::string_view text, size_t at);
+
 // One line of inline Markdown, which may also be a table cell. It must not be placed at the start of a line.
 std::string MarkdownText(std::string_view text);
 // A code span.

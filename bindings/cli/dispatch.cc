@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <string>
+#include <vector>
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/envtest/upstream_programs.h"
@@ -13,6 +14,8 @@
 #include "chaos/mutants.h"
 #include "fixtures/options/command_table.h"
 #include "fixtures/options/suggestion.h"
+#include "fixtures/user/secrets/sources.h"
+#include "fixtures/user/secrets/terminal.h"
 #include "reference/base/mutant.h"
 
 namespace kp::cli {
@@ -46,6 +49,14 @@ int NoSuchCommand(std::string_view name) {
       (closest.empty() ? "; flags come after the command, see kubeproof --help" : "; did you mean " + closest + "?"));
 }
 
+// The other commands print what users pass on unchanged, such as manifests, kubeconfigs and converted histories.
+bool JudgesForeignInput(int argc, char** argv) {
+  const std::string_view name = argv[0];
+  const std::string_view action = argc > 1 ? argv[1] : "";
+  if (name == "chaos") return action == "run" || action == "plan" || action == "audit" || action == "traffic";
+  return name == "conform" || name == "compare" || name == "hunt" || name == "run" || name == "upgrade";
+}
+
 }  // namespace
 
 int Dispatch(int argc, char** argv) {
@@ -73,6 +84,10 @@ int Dispatch(int argc, char** argv) {
   // The arguments of `python` are those of the interpreter.
   const bool wants_help = name == word && name != "python" && AsksForHelp(argc - next, argv + next);
   if (wants_help) return PrintHelp(argc - next, argv + next);
+  if (JudgesForeignInput(argc - next, argv + next)) {
+    HideCredentialsIn(std::vector<std::string>(argv + next, argv + argc));
+    FilterStandardStreams();
+  }
   // `check` reads a history once, as it arrives, and it can be large.
   if (name != "python" && name != "check") {
     const Status buffered = BufferPipedArguments(argc - next, argv + next, /*for_children=*/name == "up");

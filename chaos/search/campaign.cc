@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/secrets/redaction.h"
 #include "reference/base/strings.h"
 
 namespace kp::search {
@@ -18,7 +19,7 @@ Result<Ledger> LoadLedger(const std::string& directory, const std::string& setti
   if (!text.ok()) return text.status();
   Result<Ledger> ledger = ParseLedger(*text);
   if (!ledger.ok()) return Status(Code::kInvalidArgument, path + ": " + ledger.status().message());
-  if (ledger->settings == settings) return ledger;
+  if (cli::Redacted(ledger->settings) == cli::Redacted(settings)) return ledger;
   return Status(Code::kInvalidArgument, path + " is from another search: " + Quote(ledger->settings));
 }
 

@@ -9,6 +9,7 @@
 
 #include "fixtures/user/files/original_file.h"
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/secrets/redaction.h"
 #include "reference/base/strings.h"
 #include "reports/runs/report_file.h"
 
@@ -35,7 +36,7 @@ Status RunDirectory::Save(const std::string& name, const std::string& text) cons
   if (Status kept = cli::SetAsideUsersFile(path); !kept.ok()) return kept;
   // Searches that run side by side may share the directory.
   const std::string draft = path + "." + std::to_string(getpid());
-  if (Status written = cli::WriteFile(draft, text); !written.ok()) return written;
+  if (Status written = cli::WriteFile(draft, cli::Redacted(text)); !written.ok()) return written;
   std::error_code error;
   fs::rename(draft, path, error);
   return error ? Status(Code::kUnavailable, "cannot write " + path + ": " + error.message()) : Status::Ok();
@@ -52,7 +53,8 @@ Status RunDirectory::SaveAll(const std::string& name, const std::map<std::string
     if (!is_of_earlier_search && fs::exists(directory / file, error) && cli::RenameToOriginal(directory / file)) {
       return {Code::kPermissionDenied, "cannot rename " + (directory / file).string()};
     }
-    if (Status written = cli::WriteFile((directory / file).string(), text); !written.ok()) return written;
+    if (Status written = cli::WriteFile((directory / file).string(), cli::Redacted(text)); !written.ok())
+      return written;
   }
   return Status::Ok();
 }

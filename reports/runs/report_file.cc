@@ -5,6 +5,7 @@
 #include <fstream>
 
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/secrets/redaction.h"
 #include "properties/history/binary.h"
 
 namespace kp::cli {
@@ -68,7 +69,7 @@ Status SetAsideUsersFile(const std::string& path) {
 
 Status WriteReportFile(const std::string& path, const std::string& text) {
   const Status kept = SetAsideUsersFile(path);
-  return kept.ok() ? WriteFile(path, text) : kept;
+  return kept.ok() ? WriteFile(path, Redacted(text)) : kept;
 }
 
 Status RemoveReportFile(const std::string& path) {

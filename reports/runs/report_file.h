@@ -14,6 +14,7 @@ inline constexpr std::string_view kReportComment = "# Written by kubeproof.\n";
 // Renames the file to PATH.original, with a warning, unless its content shows that kubeproof has written it.
 Status SetAsideUsersFile(const std::string& path);
 
+// The text is redacted.
 Status WriteReportFile(const std::string& path, const std::string& text);
 Status RemoveReportFile(const std::string& path);
 

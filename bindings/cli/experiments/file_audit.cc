@@ -16,6 +16,7 @@
 #include "fixtures/disks/guarded_folder.h"
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/processes/job_pool.h"
+#include "fixtures/user/secrets/redaction.h"
 #include "reference/api/codecs/json.h"
 #include "reports/runs/report_file.h"
 #include "reports/verdict.h"
@@ -155,11 +156,14 @@ class FileAuditRun {
     std::error_code error;
     fs::create_directory(options.installer.scratch, error);
     const auto live = job.is_upgrade ? charts::LiveFromUpgrade : charts::LiveFromInstall;
-    return api::ToJson(live(releases_[job.release], options).ToValue());
+    const api::Value report = live(releases_[job.release], options).ToValue();
+    // Only this process has seen the Secrets that Helm has rendered.
+    return api::ToJson(report.With("redaction", Redaction::OfProcess().ToValue()));
   }
 
   static charts::LifeReport ReportOf(const JobEnd& end) {
     const auto value = api::ParseJson(end.output);
+    if (value.ok()) Redaction::OfProcess().Merge((*value)["redaction"]);
     if (end.kind == JobEnd::Kind::kDone && value.ok()) return charts::LifeReport::FromValue(*value);
     const std::string why = end.kind == JobEnd::Kind::kTimedOut ? "did not end within an hour"
                                                                 : "crashed: " + end.reason + "\n" + end.stderr_tail;
@@ -198,6 +202,7 @@ class FileAuditRun {
                             files_.life.steps,
                             release.earlier ? "" : release.why_no_earlier,
                             install.duration};
+    Redaction::OfProcess().KeepReadable(audited.path);
     charts::LifeReport& life = audited.life;
     if (upgrade != nullptr) life.Merge(ReportOf(*upgrade));
     if (release.may_need_values && life.error.code() == Code::kInvalidArgument && !ReportOf(install).error.ok()) {
@@ -208,6 +213,7 @@ class FileAuditRun {
     for (charts::Finding& finding : life.findings) {
       charts::Locate(release.current, finding);
       accepted_.Mark(finding);
+      Redaction::OfProcess().KeepReadable(finding.file);
     }
     if (life.error.ok()) std::fputs(charts::ReleaseText(audited).c_str(), text_);
     std::fflush(text_);

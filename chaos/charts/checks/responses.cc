@@ -5,8 +5,10 @@
 #include "chaos/charts/checks/changes.h"
 #include "chaos/charts/inputs/result_or.h"
 #include "fixtures/options/suggestion.h"
+#include "fixtures/user/secrets/redaction.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
+#include "reports/literal_text.h"
 
 namespace kp::chaos::charts {
 namespace {
@@ -39,10 +41,12 @@ const Entry* TargetOf(const Manifest& manifest, const Write& write) {
   return nullptr;
 }
 
-// Messages about immutable fields quote the whole value.
-std::string Shortened(const std::string& message) {
+// Messages about immutable fields quote the whole value. The rest of a secret could not be recognized after the cut.
+std::string Shortened(const std::string& whole) {
+  std::string message = cli::Redacted(whole);
   if (message.size() <= kLongestMessage) return message;
-  return message.substr(0, kLongestMessage / 2) + " ... " + message.substr(message.size() - kLongestMessage / 2);
+  return message.substr(0, reports::CharacterStart(message, kLongestMessage / 2)) + " ... " +
+         message.substr(reports::CharacterStart(message, message.size() - kLongestMessage / 2));
 }
 
 Finding ExplainStatus(const Entry& entry, const Value& status) {

@@ -8,6 +8,7 @@
 #include "chaos/charts/inputs/result_or.h"
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/manifests/manifests.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 
@@ -164,7 +165,9 @@ Result<std::vector<Release>> FindReleases(const std::vector<std::string>& paths,
   const auto found = SearchAll(paths);
   if (!found.ok()) return found.status();
   for (const std::string& file : options.values_files) {
-    if (const auto text = cli::ReadFile(file); !text.ok()) return BadInput("--values: " + text.status().message());
+    const auto text = cli::ReadFile(file);
+    if (!text.ok()) return BadInput("--values: " + text.status().message());
+    cli::HideCredentialsIn(Or(api::ParseYaml(*text)));
   }
   if (found->charts.empty() && !(options.values_files.empty() && options.settings.empty()))
     return BadInput("--values and --set need a Helm chart");

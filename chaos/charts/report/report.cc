@@ -19,12 +19,12 @@ std::string Cell(const std::string& text, size_t width) {
 }
 
 std::string Sentence(const Finding& finding) {
-  return (finding.object.empty() ? "" : finding.object + ": ") + finding.message;
+  return reports::Printable(finding.object.empty() ? "" : finding.object + ": ") + reports::Printable(finding.message);
 }
 
 std::string PlaceOf(const Finding& finding) {
   const std::string file = finding.file + (finding.line == 0 ? "" : ":" + std::to_string(finding.line));
-  return file + (file.empty() || finding.field.empty() ? "" : ", ") + finding.field;
+  return reports::Printable(file + (file.empty() || finding.field.empty() ? "" : ", ") + finding.field);
 }
 
 std::string Details(const Finding& finding, const std::string& indent) {
@@ -130,7 +130,7 @@ std::string ReleaseText(const Audited& audited) {
     text += "  " + Cell("risk", 6) + Cell(NameOf(finding.step), 10) + Sentence(finding) + " [" + finding.id + "]\n";
   }
   if (!audited.life.assumptions.empty()) text += "  the cluster was assumed to have:\n";
-  for (const std::string& assumption : audited.life.assumptions) text += "    " + assumption + "\n";
+  for (const std::string& assumption : audited.life.assumptions) text += "    " + reports::Printable(assumption) + "\n";
   return reports::PrintableLines(text);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/secrets/redaction.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"
@@ -34,6 +35,12 @@ Value LocationOf(const Audited& audited, const Finding& finding, const std::stri
                                         {"region", Obj({{"startLine", std::max(finding.line, 1)}})}})}});
 }
 
+// A message has links of the form [text](target). Source: SARIF 2.1.0, 3.11.6.
+std::string WithoutLinks(std::string text) {
+  for (size_t at = 0; (at = text.find("](", at)) != std::string::npos;) text.insert(++at, " ");
+  return text;
+}
+
 Value ResultOf(const Audited& audited, const Finding& finding, const std::string& root) {
   const std::string text = NameOf(finding.step) + " of " + audited.title + ": " +
                            (finding.object.empty() ? "" : finding.object + ": ") + finding.message +
@@ -41,7 +48,7 @@ Value ResultOf(const Audited& audited, const Finding& finding, const std::string
   const std::string identity = finding.id + " " + finding.object + " " + finding.field;
   const Value result = Obj({{"ruleId", finding.id},
                             {"level", finding.level == Level::kFailure ? "error" : "note"},
-                            {"message", Obj({{"text", text}})},
+                            {"message", Obj({{"text", WithoutLinks(cli::Redacted(text))}})},
                             {"locations", Arr({LocationOf(audited, finding, root)})},
                             {"partialFingerprints", Obj({{"kubeproof/v1", HexEncode(Sha256(identity))}})}});
   if (finding.accepted.empty()) return result;

@@ -5,6 +5,8 @@
 #include "chaos/experiments/runner/plan/experiment_library.h"
 #include "fixtures/options/suggestion.h"
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/secrets/sources.h"
+#include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {
@@ -13,6 +15,15 @@ using chaos::Experiment;
 using chaos::interop::GivenTargets;
 
 namespace {
+
+// Other settings of the experiment's own objects stay, because a replay needs them.
+void HideSecretsOf(std::string_view text) {
+  const auto documents = api::ParseYamlDocuments(text);
+  for (const api::Value& document : documents.ok() ? *documents : std::vector<api::Value>()) {
+    HideSecretsIn(document);
+    HideCredentialsIn(document["spec"].is_object() ? document["spec"].Without("objects") : api::Value());
+  }
+}
 
 Result<ExperimentFile> ParseExperimentFile(std::string_view text, const GivenTargets& given) {
   const auto translation = chaos::interop::Translate(text, given);
@@ -46,6 +57,7 @@ Result<ExperimentFile> ReadExperimentFile(const std::string& name, const GivenTa
   }
   const Result<std::string> text = ReadText(name);
   if (!text.ok()) return text.status();
+  HideSecretsOf(*text);
   Result<ExperimentFile> file = ParseExperimentFile(*text, given);
   if (!file.ok()) return Status(file.status().code(), name + ": " + file.status().message());
   return file;
