@@ -84,6 +84,7 @@ class Prebuilt(unittest.TestCase):
         self.assertEqual(self.wrapper(), RELEASED)
         (self.clone / "new.cc").touch()
         self.assertEqual(self.wrapper(), BUILDS)
+        self.assertEqual(self.wrapper("completion", "--", "u"), (0, ""))
         self.git("add", ".")
         self.git("commit", "-m", "b")
         self.assertEqual(self.wrapper(), BUILDS)
