@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -86,6 +87,11 @@ int Dispatch(int argc, char** argv) {
   if (wants_help) return PrintHelp(argc - next, argv + next);
   if (JudgesForeignInput(argc - next, argv + next)) {
     HideCredentialsIn(std::vector<std::string>(argv + next, argv + argc));
+    // These words are the names of files and namespaces, and numbers such as a seed.
+    for (const std::string_view own :
+         std::span(argv + next, std::find(argv + next, argv + argc, std::string_view("--")))) {
+      if (own.find_first_of("=@") == std::string_view::npos) Redaction::OfProcess().KeepReadable(own);
+    }
     FilterStandardStreams();
   }
   // `check` reads a history once, as it arrives, and it can be large.

@@ -92,6 +92,13 @@ class Manifests(Planted):
             return self.outputs_of(1, "chaos", "audit", new, "--upgrade-from", old, "--checks=upgrade", "-o", "json")
         self.check(run)
 
+    def test_a_password_in_a_file_of_a_secret(self):
+        def run(text):
+            old = self.write("old.yaml", secret())
+            new = self.write("new.yaml", secret(stringData={"a.ini": f"password={text[:5]}@{text[5:]}\n", "port": 1}))
+            return self.outputs_of(1, "chaos", "audit", new, "--upgrade-from", old, "--checks=upgrade")
+        self.check(run, punctuation="!#$%&()*+,-./:;=?@^_|~")
+
     def test_a_value_that_is_also_in_an_invalid_field(self):
         def run(text):
             label = thing("v1", "ConfigMap", "a", metadata={"labels": {"a": text + "!"}})

@@ -61,6 +61,7 @@ void Progress::Say(const std::string& line) {
 
 void Progress::Finish() {
   if (line_is_open_) std::fprintf(stderr, "\r\033[K");
+  std::fflush(stderr);
   line_is_open_ = false;
 }
 

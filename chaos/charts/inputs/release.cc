@@ -167,7 +167,8 @@ Result<std::vector<Release>> FindReleases(const std::vector<std::string>& paths,
   for (const std::string& file : options.values_files) {
     const auto text = cli::ReadFile(file);
     if (!text.ok()) return BadInput("--values: " + text.status().message());
-    cli::HideCredentialsIn(Or(api::ParseYaml(*text)));
+    const auto documents = api::ParseYamlDocuments(*text);
+    if (documents.ok()) cli::HideCredentialsIn(Value::Array(*documents));
   }
   if (found->charts.empty() && !(options.values_files.empty() && options.settings.empty()))
     return BadInput("--values and --set need a Helm chart");
