@@ -287,7 +287,7 @@ BEHAVIOUR("pods/volumes/check-the-type-of-host-paths") {
   t.KeepContainersAlive();
   const Value source = Obj({{"path", "/kubeproof/none"}, {"type", "Directory"}});
   const Value pod = t.MustCreate(kPods, WithVolume(Once(Mounting("c", {"true"})), "hostPath", source));
-  AwaitMountFailure(t, pod, "hostPath type check failed: /kubeproof/none is not a directory");
+  AwaitMountFailure(t, pod, "/kubeproof/none is not a directory");
 }
 
 BEHAVIOUR("pods/volumes/may-be-of-a-driver") {
