@@ -182,8 +182,9 @@ void GuestRun::CheckStuckNamespaces() {
 }
 
 bool GuestRun::RunsAlone(const Entry& entry) const {
-  // An API that is unavailable holds up the deletion of all namespaces.
-  return NeedsCapability(entry, "disruption") && (!options_.is_disposable || entry.id.starts_with("api/aggregation/"));
+  // An API that is unavailable holds up the deletion of all namespaces, and these resizes take most of a shared node.
+  const bool disturbs_all = entry.id.starts_with("api/aggregation/") || entry.id.starts_with("pods/resize/");
+  return NeedsCapability(entry, "disruption") && (!options_.is_disposable || disturbs_all);
 }
 
 bool GuestRun::MayStart(const Entry& entry) const {
@@ -239,7 +240,7 @@ void GuestRun::TakeSpareFrom(TestResult& result) {
   result.timeline.pop_back();
 }
 
-std::optional<TestResult> GuestRun::Judge(size_t index, TestResult result) {
+std::optional<TestResult> GuestRun::Judge(size_t index, TestResult result, Ending ending) {
   const Time began = running_.extract(index).mapped();
   const Time ended = began + result.duration;
   TakeSpareFrom(result);
@@ -261,7 +262,12 @@ std::optional<TestResult> GuestRun::Judge(size_t index, TestResult result) {
   if (!outages_.empty() || hit_obstacle || !meter_) return result;
   // A backlog of the namespace controller delays no other test.
   const bool deletes_namespaces = tests_.at(index)->area() == "namespaces";
-  const std::string evidence = OverloadDuring(deletes_namespaces ? AllReactions() : meter_->times(), began, ended);
+  // The meter sees only the shared cluster. Each wait of a test has a shorter deadline, and would have failed by
+  // itself.
+  const bool has_starved = ending == Ending::kKilledAtDeadline && options_.has_own_cluster(*tests_.at(index));
+  const std::string evidence =
+      has_starved ? "its time, which includes the start of its own cluster, ran out"
+                  : OverloadDuring(deletes_namespaces ? AllReactions() : meter_->times(), began, ended);
   if (evidence.empty()) return result;
   result.outcome = Outcome::kInconclusive;
   result.message = "the cluster was overloaded" + std::string(kMayBeWhy) + result.message +

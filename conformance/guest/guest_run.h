@@ -64,8 +64,9 @@ class GuestRun {
   std::optional<size_t> Next();
   // In the worker. `cluster` is the worker's own connection.
   reports::TestResult Run(Job job, fixtures::Cluster& cluster) const;
+  enum class Ending : unsigned char { kByItself, kKilledAtDeadline };
   // The final result; nothing if the test had no verdict and will run once more.
-  std::optional<reports::TestResult> Judge(size_t index, reports::TestResult result);
+  std::optional<reports::TestResult> Judge(size_t index, reports::TestResult result, Ending ending = Ending::kByItself);
   // After the last test: looks for an outage if a test has failed since the latest health check.
   void CheckFailures();
   // Stops measuring.

@@ -76,7 +76,7 @@ class GuestRunTest : public testing::Test {
       const Time began = cluster_.env().Now();
       TestResult result = guest_.Run({.behaviour = {.id = entry.id, .body = body}}, cluster_);
       result.duration = cluster_.env().Now() - began;
-      if (auto judged = guest_.Judge(*next, std::move(result))) results.push_back(std::move(*judged));
+      if (auto judged = guest_.Judge(*next, std::move(result), ending_)) results.push_back(std::move(*judged));
     }
     guest_.CheckFailures();
     guest_.Finish();
@@ -98,8 +98,13 @@ class GuestRunTest : public testing::Test {
 
   const Entry api_{.id = "api/a/b"};
   const Entry pods_{.id = "pods/a/b", .needs = {{"nodes", 1}}};
+  const Entry alone_{.id = "apps/a/b"};
   fixtures::SimCluster cluster_{{.seed = 1, .nodes = 2}};
-  GuestRun guest_{cluster_, {kRunMark}};
+  GuestRun guest_{cluster_,
+                  {.mark = kRunMark,
+                   .has_own_cluster = [this](const Entry& entry) { return &entry == &alone_; },
+                   .most_own_clusters = 1}};
+  GuestRun::Ending ending_ = GuestRun::Ending::kByItself;
   int attempts_ = 0;
 };
 
@@ -139,6 +144,21 @@ TEST_F(GuestRunTest, ATimeoutOnAHealthyClusterIsAFailure) {
   ASSERT_EQ(results.size(), 1U) << results.back().message;
   EXPECT_EQ(results[0].outcome, Outcome::kFail);
   EXPECT_EQ(attempts_, 1);
+}
+
+TEST_F(GuestRunTest, ATestThatIsKilledWithItsOwnClusterIsRepeatedOnceAndThenInconclusive) {
+  ending_ = GuestRun::Ending::kKilledAtDeadline;
+  EXPECT_EQ(RunTests(alone_, 1, TimesOut).at(0).outcome, Outcome::kInconclusive);
+  EXPECT_EQ(attempts_, 2);
+}
+
+TEST_F(GuestRunTest, ATestThatIsKilledOnTheHealthySharedClusterFails) {
+  ending_ = GuestRun::Ending::kKilledAtDeadline;
+  EXPECT_EQ(RunTests(api_, 1, TimesOut).at(0).outcome, Outcome::kFail);
+}
+
+TEST_F(GuestRunTest, AWaitThatTimesOutOnATestsOwnClusterFails) {
+  EXPECT_EQ(RunTests(alone_, 1, TimesOut).at(0).outcome, Outcome::kFail);
 }
 
 TEST_F(GuestRunTest, ATimeoutUnderLoadIsRepeatedOnceAndThenInconclusive) {

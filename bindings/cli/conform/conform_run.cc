@@ -393,11 +393,13 @@ class ConformRun {
     };
     const auto work = [this](size_t index) { return RunAndPrint(plan_.At(index)); };
     const auto judge = [&](size_t index, JobEnd end) {
+      using enum conformance::GuestRun::Ending;
+      const auto ending = end.kind == JobEnd::Kind::kTimedOut ? kKilledAtDeadline : kByItself;
       reports::TestResult ended = ResultOfEnd(plan_.At(index).job, std::move(end)).result;
       // A health check may follow, during which no timer fires.
       if (ended.outcome != Outcome::kPass && checkpoint_timer_.pending() && conformance::IsTimeout(ended.message))
         Checkpoint();
-      if (auto result = guest.Judge(index, std::move(ended))) Take(index, std::move(*result));
+      if (auto result = guest.Judge(index, std::move(ended), ending)) Take(index, std::move(*result));
     };
     bool has_ended = !IsStopped() && pool.Run(take_next, work, judge);
     for (int round = 1; round < plan_.seeds && has_ended && !guest.has_outage(); ++round) {

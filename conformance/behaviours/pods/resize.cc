@@ -51,6 +51,15 @@ Value AwaitResources(Context& t, const std::string& name, const Value& resources
       kPods, name, "the container has the new resources", [&](const Value& pod) { return Has(pod, resources); }, 60s);
 }
 
+// Starts a pod that takes more than half of the node's CPU, which other pods may have taken already.
+void HoldCpu(Context& t, const std::string& name, const std::string& cpu, const std::string& node) {
+  t.MustCreate(kPods, Resizable(name, cpu).With({"spec", "nodeName"}, node));
+  const auto lacks_room = [](const Value& pod) { return pod["status"]["reason"].AsString() == "OutOfcpu"; };
+  const Value pod = t.EventuallyObject(
+      kPods, name, "the pod is ready", [&](const Value& now) { return IsReady(now) || lacks_room(now); }, 90s);
+  if (lacks_room(pod)) t.Inconclusive(node + " has less than " + cpu + " of free CPU");
+}
+
 }  // namespace
 
 BEHAVIOUR("pods/resize/containers-run-on") {
@@ -107,8 +116,7 @@ BEHAVIOUR("pods/resize/waits-for-room") {
   const std::string node = AwaitReadyPod(t, "p")["spec"]["nodeName"].str();
   const Value cpu = t.MustGet(kNodes, node)["status"]["allocatable"]["cpu"];
   const std::string half = std::to_string(api::Quantity::OrZero(cpu).MilliValue() * 6 / 10) + "m";
-  t.MustCreate(kPods, Resizable("other", half).With({"spec", "nodeName"}, node));
-  AwaitReadyPod(t, "other");
+  HoldCpu(t, "other", half, node);
   Resize(t, "p", Requests(half, "16Mi"));
   t.EventuallyObject(kPods, "p", "a condition says that it waits",
                      [](const Value& now) { return ConditionOf(now, kPending)["reason"].AsString() == "Deferred"; });
@@ -126,8 +134,9 @@ BEHAVIOUR("pods/resize/deferred-ones-go-by-priority-and-age") {
   const Value cpu = t.MustGet(kNodes, node)["status"]["allocatable"]["cpu"];
   const std::string most = std::to_string(api::Quantity::OrZero(cpu).MilliValue() * 51 / 100) + "m";
   const std::string priority_class = MustCreatePriorityClass(t, 1);
-  for (const Value& pod : {Resizable("holder", most), Resizable("newer", "10m"),
-                           Resizable("important", "10m").With({"spec", "priorityClassName"}, priority_class)}) {
+  HoldCpu(t, "holder", most, node);
+  for (const Value& pod :
+       {Resizable("newer", "10m"), Resizable("important", "10m").With({"spec", "priorityClassName"}, priority_class)}) {
     t.MustCreate(kPods, pod.With({"spec", "nodeName"}, node));
     AwaitReadyPod(t, NameOf(pod));
   }
