@@ -118,7 +118,8 @@ class Prebuilt(unittest.TestCase):
                             ("https://example.com/github.com/a/b", ""), ("/srv/b", "")):
             asked.write_text("")
             self.git("config", "remote.origin.url", origin)
-            self.assertEqual(self.wrapper(KUBEPROOF_RELEASES="", PATH=f"{self.scratch}/bin:{os.environ['PATH']}"), BUILDS)
+            path = f"{self.scratch}/bin:{os.environ['PATH']}"
+            self.assertEqual(self.wrapper(KUBEPROOF_RELEASES="", PATH=path), BUILDS)
             self.assertEqual(asked.read_text(), url, origin)
 
 

@@ -185,8 +185,8 @@ class ForeignText(AuditTest):
         self.assertIn("ConfigMap/a\\n::error::b", audited.output)
         self.assertNotRegex(audited.output, r"(?m)^\s*::|##\[")
         results = json.loads((audited.directory / "audit.sarif").read_text())["runs"][0]["results"]
-        self.assertEqual([("[d] (https" in text, "](" in text) for text in (each["message"]["text"] for each in results)],
-                         [(True, False)])
+        texts = [each["message"]["text"] for each in results]
+        self.assertEqual([("[d] (https" in text, "](" in text) for text in texts], [(True, False)])
 
 
 if __name__ == "__main__":
