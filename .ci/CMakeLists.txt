@@ -5,8 +5,8 @@ get_property(fuzzers GLOBAL PROPERTY KP_FUZZERS)
 if(KP_FUZZ)
   add_custom_target(fuzzers DEPENDS ${fuzzers})
 elseif(fuzzers AND NOT KP_SANITIZE)
-  # It builds the fuzz preset, so it takes the machine.
-  kp_test(fuzz BUSY PEERS TIMEOUT 2400 COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fuzz --steps ${KP_FUZZ_STEPS} ${fuzzers})
+  kp_test(fuzz/build FIXTURE BUSY PEERS TIMEOUT 7200 COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fuzz --build ${fuzzers})
+  kp_test(fuzz NEEDS fuzz/build BUSY PEERS TIMEOUT 2400 COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fuzz --steps ${KP_FUZZ_STEPS} ${fuzzers})
 endif()
 
 kp_script_test(tidy tidy.py BACKGROUND ARGUMENTS)
@@ -17,18 +17,19 @@ kp_script_test(build/packages packages_test.py ARGUMENTS ${CMAKE_COMMAND} ${CMAK
 kp_script_test(build/systems systems_test.py ARGUMENTS)
 kp_script_test(wrapper wrapper_test.py ARGUMENTS)
 kp_script_test(wrapper/prebuilt prebuilt_test.py ARGUMENTS)
+kp_script_test(cases cases/cases_test.py ARGUMENTS)
 kp_script_test(arm64 arm64_test.py ARGUMENTS)
 kp_script_test(release releasing/release_test.py ARGUMENTS)
 kp_script_test(workflows workflows_test.py PEERS TIMEOUT 900 ARGUMENTS ${CMAKE_BINARY_DIR}/actionlint)
 kp_script_test(links links_test.py ARGUMENTS)
 # It checks every behaviour on both backends, each with as many workers as there are cores.
-kp_script_test(readme readme_test.py BUSY TIMEOUT 2400 COST 340 ARGUMENTS ${KP_PROGRAM})
+kp_script_test(readme readme_test.py BUSY CHECKOUT TIMEOUT 2400 COST 340 ARGUMENTS ${KP_PROGRAM})
 if(KP_MUTANTS)
   add_library(kp_other_date MODULE other_date.cc)
   target_link_libraries(kp_other_date PRIVATE ${CMAKE_DL_LIBS})
   # Nothing can fill the memory of a program that contains its allocator, so this one uses that of the C library.
   kp_main_program(kubeproof-libc-heap)
-  kp_script_test(conform conform_test.py BUSY TIMEOUT 600 COST 50
+  kp_script_test(conform conform_test.py BUSY CHECKOUT TIMEOUT 600 COST 50
                  ARGUMENTS ${KP_PROGRAM} $<TARGET_FILE:kp_other_date> $<TARGET_FILE:kubeproof-libc-heap>)
   # No verdict may depend on what new or freed memory contains.
   kp_test(conform/overwritten-heap PEERS TIMEOUT 2400

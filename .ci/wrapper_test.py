@@ -298,8 +298,12 @@ class Wrapper(unittest.TestCase):
         self.assertNotIn("postgresql", " ".join(calls))
 
     def test_all_installs_and_runs_the_peers(self):
-        _, calls = self.run_wrapper("test", "--all", "-j1")
-        self.assertEqual(calls[-1], "ctest -j6 --output-on-failure -j1")
+        os.mkdir(os.path.join(self.root, ".ci/cases"))
+        self.write(".ci/cases/main.py", "import sys; print('cases', *sys.argv[2:])")
+        result, calls = self.run_wrapper("test", "--all", "--status")
+        self.assertEqual((result.stdout, calls), ("cases --status\n", []))
+        result, calls = self.run_wrapper("test", "--all", "-j1")
+        self.assertEqual(result.stdout, "cases -j1\n")
         self.assertIn(f"{APT_INSTALL} postgresql", calls)
 
     def test_a_peer_that_does_not_exist_keeps_no_other_away(self):

@@ -33,13 +33,13 @@ kp_script_test(hunt/kubernetes/real-containers kubernetes/real_containers_test.p
 kp_script_test(hunt/operator operators/hunt_operator_test.py TIMEOUT 900 COST 240)
 kp_script_test(hunt/operator/changes operators/hunt_changes_test.py TIMEOUT 900 COST 140)
 kp_script_test(hunt/operator/shipped operators/hunt_shipped_test.py TIMEOUT 1500 COST 300)
-kp_script_test(hunt/operator/real operators/real/real_operators_test.py ALONE PEERS TIMEOUT 10800)
+kp_script_test(hunt/operator/real operators/real/real_operators_test.py CASES ALONE PEERS TIMEOUT 10800)
 kp_script_test(charts/manifests charts/manifests_test.py)
 kp_script_test(charts/helm charts/charts_test.py TIMEOUT 900 COST 60)
 kp_script_test(charts/secrets charts/secrets_test.py TIMEOUT 900)
 kp_script_test(charts/helm-3 charts/charts_test.py PEERS TIMEOUT 900 ARGUMENTS --kubeproof ${KP_PROGRAM} --helm-3)
 foreach(form manifests charts)
-  kp_script_test(charts/stock-${form} charts/${form}_test.py BUSY PEERS TIMEOUT 7200
+  kp_script_test(charts/stock-${form} charts/${form}_test.py CASES BUSY PEERS TIMEOUT 7200
                  ARGUMENTS --kubeproof ${KP_PROGRAM} --kubernetes newest Life)
 endforeach()
 if(KP_MUTANTS)
@@ -50,8 +50,8 @@ kp_script_test(agent/undo agent/undo_test.py BUSY)
 kp_script_test(agent/containerd agent/containerd_test.py COST 60)
 # A node is one cgroup, so under load a whole control plane gets the CPU share of one process. Experiments would report
 # the resulting timeouts as outages.
-kp_script_test(chaos/kubeadm kubeadm/kubeadm_test.py ALONE PEERS TIMEOUT 10800)
-kp_script_test(chaos/workloads kubeadm/bundled_test.py ALONE PEERS TIMEOUT 3600)
+kp_script_test(chaos/kubeadm kubeadm/kubeadm_test.py CASES ALONE PEERS TIMEOUT 10800)
+kp_script_test(chaos/workloads kubeadm/bundled_test.py CASES ALONE PEERS TIMEOUT 3600)
 # Faults on real processes; the simulated ones are tested beside the code.
 kp_test(run BUSY COMMAND kubeproof run --backend process --workload cas-register --clients 5 --rate 200 --time 3s
                          --nemesis kill:leader:every=1500ms:for=500ms --output run-on-processes)

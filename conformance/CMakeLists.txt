@@ -33,12 +33,16 @@ kp_test(conformance/memory-limit BUSY NOT_RUN 3 COMMAND ${conform} --out memory-
 kp_test(conformance/containers-inside BUSY NOT_RUN 3 COMMAND ${conform} --out containers-inside
         --id pods/kernel/dev-has-the-default-devices-and-links,pods/security/status-reports-the-user)
 # The job that users run, on a cluster without any component of ours.
-kp_script_test(conformance/kubeadm releases/kubeadm_test.py ALONE PEERS TIMEOUT 10800)
-# Kubernetes's own tests, on the bundled cluster. The first run builds them.
-kp_script_test(conformance/official official/suite.py ALONE PEERS TIMEOUT 10800
-               ARGUMENTS --kubeproof ${KP_PROGRAM} --out ${CMAKE_BINARY_DIR}/official)
-kp_script_test(conformance/official/others official/suite.py ALONE PEERS TIMEOUT 10800
-               ARGUMENTS --kubeproof ${KP_PROGRAM} --tests others --clusters 3 --out ${CMAKE_BINARY_DIR}/official-others)
+kp_script_test(conformance/kubeadm releases/kubeadm_test.py CASES ALONE PEERS TIMEOUT 10800)
+# Kubernetes's own tests, on the bundled cluster. Listing them builds them.
+kp_script_test(conformance/official/build official/suite.py FIXTURE PEERS TIMEOUT 10800 ARGUMENTS --kubeproof ${KP_PROGRAM} --list)
+foreach(shard RANGE 1 6)
+  foreach(tests conformance others)
+    kp_script_test(conformance/official/${tests}/${shard} official/suite.py NEEDS conformance/official/build ALONE PEERS TIMEOUT 1800
+                   ARGUMENTS --kubeproof ${KP_PROGRAM} --tests ${tests} --shard ${shard}/6 --clusters 2
+                             --out ${CMAKE_BINARY_DIR}/official/${tests}-${shard})
+  endforeach()
+endforeach()
 kp_script_test(conformance/official/verdicts official/suite_test.py ARGUMENTS)
 kp_script_test(conformance/official/confine official/confine_test.py ARGUMENTS)
 # No test may depend on the wording of a message.

@@ -1,11 +1,8 @@
 # The program as one file that needs no other, for every Linux, and the Debian package that holds it. `.ci/dist` makes
 # both for others. Its objects are those of the program `kubeproof`, so it costs a second of linking.
 
-set(shared ${KP_CRYPT} ${KP_CRYPTO} ${KP_NGHTTP2} ${KP_PROTOBUF} ${KP_RE2} ${KP_SECCOMP} ${KP_SSL} ${KP_YAML} ${KP_ZLIB} ${KP_ZSTD})
-list(FILTER shared EXCLUDE REGEX "\\.a$")
-list(REMOVE_DUPLICATES shared)
-if(shared OR KP_SANITIZE OR KP_FUZZ)
-  message(STATUS "No kubeproof-static: it has no sanitizers, and needs the static form of ${shared}")
+if(NOT KP_SHIPPED)
+  message(STATUS "No kubeproof-static: it has no sanitizers, and needs the static form of ${KP_ONLY_SHARED}")
   install(TARGETS kubeproof)
   return()
 endif()
@@ -14,6 +11,7 @@ if(KP_STATIC_TCMALLOC)  # as the other program has it
   target_link_libraries(kubeproof-static PRIVATE ${KP_STATIC_TCMALLOC})
 endif()
 target_link_options(kubeproof-static PRIVATE -static -s)
+add_custom_command(TARGET kubeproof-static POST_BUILD COMMAND cp --remove-destination $<TARGET_FILE:kubeproof-static> ${KP_SHIPPED})
 install(PROGRAMS $<TARGET_FILE:kubeproof-static> DESTINATION bin RENAME kubeproof)
 
 # kp_print(share/man/man1/kubeproof.1.gz help --man) installs what the program prints.
@@ -40,7 +38,7 @@ target_link_options(kubeproof-static PRIVATE LINKER:--dependency-file=kubeproof-
 if(NOT CMAKE_CROSSCOMPILING)
   kp_script_test(one-file one_file_test.py BUSY ARGUMENTS --kubeproof $<TARGET_FILE:kubeproof-static>)
   if(CMAKE_BINARY_DIR MATCHES "/release$")  # which .ci/dist takes
-    kp_script_test(dist dist_test.py BACKGROUND)
+    kp_script_test(dist dist_test.py BACKGROUND CHECKOUT)
   endif()
 endif()
 

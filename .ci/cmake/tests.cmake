@@ -4,6 +4,15 @@ set(KP_PYTHON ${KP_PYTHON3} -B)
 set(KP_PROGRAM $<TARGET_FILE:kubeproof>)
 set(KP_NICE nice -n 5)
 
+# The libraries that have no static form here. Without any, the build also makes the binary of a release.
+set(KP_ONLY_SHARED ${KP_CRYPT} ${KP_CRYPTO} ${KP_NGHTTP2} ${KP_PROTOBUF} ${KP_RE2} ${KP_SECCOMP} ${KP_SSL} ${KP_YAML} ${KP_ZLIB} ${KP_ZSTD})
+list(FILTER KP_ONLY_SHARED EXCLUDE REGEX "\\.a$")
+list(REMOVE_DUPLICATES KP_ONLY_SHARED)
+if(NOT (KP_ONLY_SHARED OR KP_SANITIZE OR KP_FUZZ))
+  set(KP_SHIPPED ${CMAKE_BINARY_DIR}/shipped/kubeproof)  # a copy of it, without the rest of the build beside it
+  file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/shipped)
+endif()
+
 # kp_test(NAME [options] COMMAND WORD...) runs in the build directory.
 #   TIMEOUT S   in seconds; 300 by default
 #   BUSY        it counts as two tests, because it keeps more than one core busy
@@ -12,12 +21,36 @@ set(KP_NICE nice -n 5)
 #   COST S      the seconds that it takes; long ones start first
 #   PEERS       it is of the second tier, which `./kubeproof test --all` adds
 #   NOT_RUN N   the exit code by which it says "not run"; 77 by default
+#   CASES       it has cases that are selected and recorded one by one (fixtures/harness/cases.py)
+#   FIXTURE     it builds or installs something, and runs before the tests that name it with NEEDS
+#   CHECKOUT    it tests the checkout, so the binary of a release cannot replace the one that the wrapper runs
+#   ENVIRONMENT NAME=VALUE...
+#
+# A test of the second tier uses the binary of a release. A test of the first tier uses the wrapper's binary, and is
+# repeated in the second tier as shipped/NAME.
 function(kp_test name)
-  cmake_parse_arguments(PARSE_ARGV 1 ARG "ALONE;BACKGROUND;BUSY;PEERS" "COST;TIMEOUT;NOT_RUN" "COMMAND")
+  cmake_parse_arguments(PARSE_ARGV 1 ARG "ALONE;BACKGROUND;BUSY;CASES;CHECKOUT;FIXTURE;PEERS" "COST;NEEDS;NOT_RUN;TIMEOUT"
+                        "COMMAND;ENVIRONMENT")
+  list(TRANSFORM ARG_COMMAND REPLACE "^kubeproof$" ${KP_PROGRAM} AT 0)
+  set(directory ${CMAKE_BINARY_DIR})
+  if(KP_SHIPPED AND KP_PROGRAM IN_LIST ARG_COMMAND AND NOT ARG_CHECKOUT)
+    if(NOT ARG_PEERS)
+      kp_add_test(${name})
+      set(name shipped/${name})
+      set(directory ${CMAKE_BINARY_DIR}/shipped)
+      set(ARG_PEERS ON)
+    endif()
+    list(TRANSFORM ARG_COMMAND REPLACE "^\\$<TARGET_FILE:kubeproof>$" ${KP_SHIPPED})
+  endif()
+  kp_add_test(${name})
+endfunction()
+
+# Adds the test that the variables of kp_test describe.
+function(kp_add_test name)
   if(ARG_BACKGROUND)
     list(PREPEND ARG_COMMAND ${KP_NICE})
   endif()
-  add_test(NAME ${name} COMMAND ${ARG_COMMAND} WORKING_DIRECTORY ${CMAKE_BINARY_DIR})
+  add_test(NAME ${name} COMMAND ${ARG_COMMAND} WORKING_DIRECTORY ${directory})
   set_tests_properties(${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
   # No test downloads a release of kubeproof, or one from the Kubernetes project, even if micromamba is missing.
   set_tests_properties(${name} PROPERTIES ENVIRONMENT_MODIFICATION
@@ -41,7 +74,19 @@ function(kp_test name)
     set_tests_properties(${name} PROPERTIES RUN_SERIAL TRUE)
   endif()
   if(ARG_PEERS)
-    set_tests_properties(${name} PROPERTIES LABELS peers)
+    set_property(TEST ${name} APPEND PROPERTY LABELS peers)
+  endif()
+  if(ARG_CASES)
+    set_property(TEST ${name} APPEND PROPERTY LABELS cases)
+  endif()
+  if(ARG_FIXTURE)
+    set_tests_properties(${name} PROPERTIES FIXTURES_SETUP ${name})
+  endif()
+  if(ARG_NEEDS)
+    set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED ${ARG_NEEDS})
+  endif()
+  if(ARG_ENVIRONMENT)
+    set_tests_properties(${name} PROPERTIES ENVIRONMENT "${ARG_ENVIRONMENT}")
   endif()
 endfunction()
 

@@ -77,6 +77,9 @@ def objection_to_tag(tag: str, version: str) -> str:
         return f"the tag {tag} already names another commit"
     if changes := run("git", "status", "--porcelain", cwd=ROOT):
         return "the working tree has changes that are not committed:\n" + changes.rstrip()
+    record = subprocess.run([ROOT / ".ci/cases/main.py", "--status"], capture_output=True, text=True, check=False)
+    if record.returncode != 0:
+        return f"run `./kubeproof test --all --resume`, and commit its record:\n{record.stdout}{record.stderr}".rstrip()
     return ""
 
 

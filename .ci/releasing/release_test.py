@@ -79,6 +79,8 @@ class ReleaseTest(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.root)
         self.out = self.root / "build/publish"
         shutil.copytree(HERE, self.root / ".ci/releasing")
+        shutil.copytree(HERE.parent / "cases", self.root / ".ci/cases",
+                        ignore=shutil.ignore_patterns("harness", "*.tsv"))
         (self.root / ".ci/release").symlink_to(os.readlink(HERE.parent / "release"))
         for name, text in SOURCES.items():
             (self.root / name).parent.mkdir(exist_ok=True)
@@ -143,6 +145,7 @@ class ReleaseTest(unittest.TestCase):
         self.assertEqual(found, binaries)
 
     def test_each_architecture_gets_its_own_binary(self):
+        self.record_a_pass()
         self.git("tag", "v0.7.1")
         self.release("build", "package", "--tag", "v0.7.1", "--repository", URL)
         binaries = {name: sha256((self.out / f"kubeproof-0.7.1-linux-{name}").read_bytes())
@@ -203,7 +206,6 @@ class ReleaseTest(unittest.TestCase):
     def test_a_tag_must_match_the_version_the_commit_and_the_notes(self):
         for tag in ("v0.7.2", "0.7.1", "v0.7.1-rc.1", ""):
             self.assertIn("needs the tag v0.7.1", self.release("build", "--tag", tag, code=2))
-        self.assertIn("--tag needs --repository", self.release("package", "--tag", "v0.7.1", code=2))
         self.git("tag", "v0.7.1")
         (self.root / "LICENSE").write_text("changed")
         self.assertIn("not committed", self.release("build", "--tag", "v0.7.1", code=2))
@@ -212,6 +214,20 @@ class ReleaseTest(unittest.TestCase):
         (self.root / "docs/upgrade-notes.md").write_text("## 0.7.0\n")
         self.assertIn("no section for 0.7.1", self.release("build", "--tag", "v0.7.1", code=2))
         self.assertFalse(self.out.exists())
+
+    def record_a_pass(self):
+        commit = subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=self.root, text=True).strip()
+        (self.root / ".ci/cases/record.tsv").write_text(
+            f"case\toutcome\tcommit\tdate\tseconds\tcpu_seconds\nsome\tpass\t{commit}\t2027-01-01T00:00:00Z\t1\t1\n")
+        self.commit()
+
+    def test_a_tag_needs_a_complete_record_of_these_sources(self):
+        self.assertIn("0 of 0 cases", self.release("package", "--tag", "v0.7.1", code=2))
+        self.record_a_pass()
+        self.assertIn("--tag needs --repository", self.release("package", "--tag", "v0.7.1", code=2))
+        (self.root / "LICENSE").write_text("changed")
+        self.commit()
+        self.assertIn("1 passed only with other sources", self.release("package", "--tag", "v0.7.1", code=2))
 
     def test_wrong_arguments_are_refused(self):
         self.assertIn("no step 'publish'", self.release("publish", code=2))

@@ -29,16 +29,16 @@ if(SKBUILD)
 endif()
 kp_script_test(bindings/python/pip tests/pip_install.py BUSY PEERS TIMEOUT 5400 ARGUMENTS ${KP_PROGRAM})
 kp_script_test(bindings/python/types tests/check_types.py BACKGROUND ARGUMENTS)
-kp_script_test(bindings/python/applications tests/run_applications.py BUSY PEERS TIMEOUT 2400
+kp_script_test(bindings/python/applications tests/run_applications.py CASES BUSY PEERS TIMEOUT 2400
                ARGUMENTS ${KP_PROGRAM} ${CMAKE_BINARY_DIR}/applications)
 kp_script_test(bindings/python/pyright tests/check_types.py PEERS ARGUMENTS ${CMAKE_BINARY_DIR}/pyright)
 
 if(KP_MUTANTS)
-  kp_test(bindings/python TIMEOUT 1500 COST 220 COMMAND kubeproof python -m pytest -q ${package})
+  kp_test(bindings/python TIMEOUT 1500 COST 220 CHECKOUT COMMAND kubeproof python -m pytest -q ${package})
   # The socket passes the same tests as the extension module: those of the transport always, and all in the second tier.
   set(of_transport session turn history concurrency)
   list(TRANSFORM of_transport REPLACE "(.+)" "${package}/tests/test_\\1.py")
-  kp_test(bindings/python/socket COMMAND kubeproof python -m pytest -q ${of_transport})
-  kp_test(bindings/python/socket/all PEERS TIMEOUT 1500 COMMAND kubeproof python -m pytest -q ${package})
+  kp_test(bindings/python/socket CHECKOUT COMMAND kubeproof python -m pytest -q ${of_transport})
+  kp_test(bindings/python/socket/all CHECKOUT PEERS TIMEOUT 1500 COMMAND kubeproof python -m pytest -q ${package})
   set_tests_properties(bindings/python/socket bindings/python/socket/all PROPERTIES ENVIRONMENT KUBEPROOF_TRANSPORT=socket)
 endif()

@@ -4,7 +4,6 @@ import copy
 import json
 import os
 import subprocess
-import sys
 import tempfile
 import unittest
 from dataclasses import dataclass
@@ -12,7 +11,8 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from harness.releases import newest_or_not_run
+from harness.cases import unittest_main
+from harness.releases import NEWEST, newest_or_not_run
 from harness.script import argument_parser
 
 Object = dict[str, Any]
@@ -138,8 +138,6 @@ def main() -> None:
     parser.add_argument("--kubernetes", help="the release whose control plane runs the audits, or newest")
     options, rest = parser.parse_known_args()
     COMMAND.append(os.path.abspath(options.kubeproof))
-    if options.kubernetes == "newest":
-        options.kubernetes = newest_or_not_run(COMMAND[0])
     if options.kubernetes:
-        COMMAND.append(f"--kubernetes={options.kubernetes}")
-    unittest.main(argv=[sys.argv[0], *rest])
+        COMMAND.append("--kubernetes=" + options.kubernetes.replace("newest", NEWEST))
+    unittest_main(rest, prepare=lambda: options.kubernetes == "newest" and newest_or_not_run(COMMAND[0]))

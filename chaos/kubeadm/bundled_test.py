@@ -9,7 +9,8 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 from bundled_cluster import new_bundled_cluster  # noqa: E402
-from case_runner import add_selection, conclude, run_cases, selected  # noqa: E402
+from case_runner import add_selection, run_cases, selected  # noqa: E402
+from harness.cases import conclude  # noqa: E402
 from harness.doctor import has_real_containers  # noqa: E402
 from harness.script import argument_parser, not_run  # noqa: E402
 from workload_cases import AT_ONCE, CASES  # noqa: E402

@@ -1,15 +1,12 @@
-"""The selection of cases by patterns, and their execution with one line of output for each."""
+"""The selection of cases by patterns, and their execution on a cluster."""
 
 import argparse
-import collections
 import fnmatch
-import time
-import traceback
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 
-from harness.script import NOT_RUN
-from shared_cluster import Case, Cluster, NotRun
+from harness import cases as recorded
+from shared_cluster import Case, Cluster
 
 
 def add_selection(parser: argparse.ArgumentParser, example: str) -> None:
@@ -21,36 +18,18 @@ def selected(parser: argparse.ArgumentParser, patterns: list[str], cases: Mappin
     for pattern in patterns:
         if not fnmatch.filter(cases, pattern):
             parser.error(f"no case matches {pattern}")
-    return {name: case for name, case in cases.items() if any(fnmatch.fnmatch(name, each) for each in patterns)}
-
-
-def run_case(name: str, case: Case, cluster: Cluster) -> str:
-    """Returns "ok", "FAIL" or "skip"."""
-    start = time.monotonic()
-    try:
-        summary = case(cluster)
-        result, detail = "ok", f": {summary}" if summary else ""
-    except NotRun as reason:
-        result, detail = "skip", f": not run: {reason}"
-    except Exception:
-        result, detail = "FAIL", "\n" + traceback.format_exc(limit=-2)
-    print(f"{result:4} {name} ({time.monotonic() - start:.1f} s){detail}\n", end="", flush=True)
-    return result
+    matching = [name for name in cases if any(fnmatch.fnmatch(name, each) for each in patterns)]
+    return {name: cases[name] for name in recorded.selected(matching)}
 
 
 def run_cases(cases: Mapping[str, Case], cluster: Cluster, at_once: int) -> list[str]:
     """An interrupt stops a single case at once, but lets parallel ones finish."""
+    def run(name: str) -> str:
+        return recorded.run(name, lambda: cases[name](cluster))
     if at_once == 1:
-        return [run_case(name, case, cluster) for name, case in cases.items()]
+        return list(map(run, cases))
     pool = ThreadPoolExecutor(at_once)
     try:
-        return list(pool.map(lambda name: run_case(name, cases[name], cluster), cases))
+        return list(pool.map(run, cases))
     finally:
         pool.shutdown(cancel_futures=True)
-
-
-def conclude(results: Iterable[str]) -> int:
-    """Prints the totals, and returns the exit code."""
-    counts = collections.Counter(results)
-    print(f"{counts['ok']} passed, {counts['FAIL']} failed" + (f", {counts['skip']} not run" if counts["skip"] else ""))
-    return 1 if counts["FAIL"] else NOT_RUN if counts["skip"] else 0

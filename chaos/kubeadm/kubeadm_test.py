@@ -9,7 +9,8 @@ import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from case_runner import add_selection, conclude, run_cases, selected  # noqa: E402
+from case_runner import add_selection, run_cases, selected  # noqa: E402
+from harness.cases import conclude  # noqa: E402
 from harness.script import not_run  # noqa: E402
 from shared_cluster import Case, existing_cluster, missing_peers, new_cluster  # noqa: E402
 

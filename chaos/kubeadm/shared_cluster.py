@@ -118,10 +118,6 @@ def new_cluster(program: Path) -> Iterator[Cluster]:
             subprocess.run([FIXTURE / "cluster", "down", cluster.directory], check=False)
 
 
-class NotRun(Exception):
-    """A case needs something that this machine lacks."""
-
-
 # A module NAME_cases.py has a dictionary CASES of these, and may let AT_ONCE of them run in parallel. A case fails by
 # raising an exception, and may return a summary for its line of output.
 Case = Callable[[Cluster], str | None]

@@ -1,5 +1,6 @@
 """Every benchmark measures something, and `kubeproof bench` says when it has measured or compared nothing. The first
 argument is the program."""
+import functools
 import json
 import re
 import subprocess
@@ -7,6 +8,8 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+
+from harness.cases import unittest_main
 
 PROGRAM = sys.argv.pop(1)
 # These take long even with --quick, or need third-party programs. All others in the table are in the routine suite.
@@ -66,9 +69,11 @@ class QuickBenchmarks(Benchmarks):
 
 
 class LongBenchmarks(Benchmarks):
-    def test_each_measures(self):
-        self.measure(self.names() & LONG)
+    pass
 
+
+for benchmark in LONG:
+    setattr(LongBenchmarks, f"test_{benchmark}", functools.partialmethod(Benchmarks.measure, {benchmark}))
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest_main(sys.argv[1:])

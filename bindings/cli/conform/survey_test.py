@@ -4,6 +4,7 @@
 Arguments after `--up` are flags of `kubeproof up`, such as `--kubernetes 1.34.3`. The case WholeRole runs most of the
 catalogue twice, and is part only of `./kubeproof test --all`."""
 
+import functools
 import itertools
 import json
 import os
@@ -17,6 +18,7 @@ import urllib.error
 import yaml
 
 sys.dont_write_bytecode = True
+from harness.cases import unittest_main  # noqa: E402
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
@@ -24,6 +26,7 @@ from test_front import Front, creates, refusal  # noqa: E402
 
 PROGRAM = ""
 UP_FLAGS = []
+SHARDS = 6
 PLAIN = "api/object/create-answers-201"
 WITH_POD = "pods/status/of-a-running-pod"
 WITH_WORKLOAD = "apps/replicaset/replaces-a-deleted-pod"
@@ -362,9 +365,14 @@ class Role(Survey):
 
 
 class WholeRole(Survey):
-    def test_the_default_selection_has_the_verdicts_of_an_administrator(self):
-        results, _ = self.assertSameVerdicts("whole", "--skip=services/")
-        self.assertGreater(sum(each["outcome"] == "pass" for each in results.values()), 700)
+    def check_shard(self, number):
+        results, _ = self.assertSameVerdicts(f"whole-{number}", "--skip=services/", f"--shard={number}/{SHARDS}")
+        self.assertGreater(sum(each["outcome"] == "pass" for each in results.values()), 700 / SHARDS)
+
+
+for shard in range(1, SHARDS + 1):
+    setattr(WholeRole, f"test_shard_{shard}_has_the_verdicts_of_an_administrator",
+            functools.partialmethod(WholeRole.check_shard, shard))
 
 
 if __name__ == "__main__":
@@ -373,4 +381,4 @@ if __name__ == "__main__":
         arguments, UP_FLAGS = arguments[:arguments.index("--up")], arguments[arguments.index("--up") + 1:]
     options, rest = argument_parser().parse_known_args(arguments)
     PROGRAM = os.path.realpath(options.kubeproof)
-    unittest.main(argv=[sys.argv[0], *rest])
+    unittest_main(rest)

@@ -6,11 +6,11 @@ import os
 import subprocess
 import sys
 import tempfile
-import unittest
 from pathlib import Path
 
 sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
+from harness.cases import unittest_main  # noqa: E402
 from harness.cluster import Admin, RealCluster  # noqa: E402
 from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
@@ -153,4 +153,4 @@ if __name__ == "__main__":
     chaos_test.program = os.path.abspath(options.kubeproof)
     if os.geteuid() != 0:
         not_run("needs root")
-    unittest.main(argv=[sys.argv[0], *rest])
+    unittest_main(rest)

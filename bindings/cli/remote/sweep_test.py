@@ -24,10 +24,11 @@ import sys
 import tempfile
 import threading
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Optional
 
 sys.dont_write_bytecode = True
+from harness import cases  # noqa: E402
 from harness.repository import ROOT  # noqa: E402
 from harness.script import not_run  # noqa: E402
 
@@ -174,23 +175,30 @@ def main() -> int:
     options = parser.parse_args()
     if unknown := set(options.names) - {command.name for command in COMMANDS}:
         parser.error(f"unknown commands: {', '.join(sorted(unknown))}")
-    commands = [command for command in COMMANDS if command.name in options.names or not options.names]
+    names = cases.selected(command.name for command in COMMANDS if command.name in options.names or not options.names)
+    commands = [command for command in COMMANDS if command.name in names]
     client = build_sanitized() if options.sanitized else options.client or options.kubeproof
     tally: collections.Counter[str] = collections.Counter()
+
+    def conclude(baseline: Result, runs: list[Future[Result]]) -> None:
+        failed_before = tally["failed"]
+        for result in [baseline, *(run.result() for run in runs)]:
+            report(result, tally)
+        assert tally["failed"] == failed_before
+
     with contextlib.ExitStack() as stack:
         sweep = Sweep(options.kubeproof, client, stack)
         # Each cluster ends with the thread that has started it.
-        threads = stack.enter_context(ThreadPoolExecutor(options.jobs))
-        cases = []
+        threads = ThreadPoolExecutor(options.jobs)
+        stack.callback(threads.shutdown, cancel_futures=True)
+        work = []
         for baseline in list(threads.map(sweep.run, commands)):
-            report(baseline, tally)
-            cases += [(baseline.command, injection) for injection in injections_of(baseline, options)]
-        random.Random(options.seed).shuffle(cases)  # mixes the cases that wait with those that compute
-        print(f"{len(cases)} cases", flush=True)
-        for result in threads.map(lambda case: sweep.run(*case), cases):
-            report(result, tally)
+            injections = injections_of(baseline, options)
+            random.Random(options.seed).shuffle(injections)  # mixes the runs that wait with those that compute
+            work.append((baseline, [threads.submit(sweep.run, baseline.command, each) for each in injections]))
+        outcomes = [cases.run(baseline.command.name, lambda: conclude(baseline, runs)) for baseline, runs in work]
     print("\n".join(f"{count:5} {outcome}" for outcome, count in sorted(tally.items())))
-    return 1 if tally["failed"] else 0
+    return cases.conclude(outcomes)
 
 
 if __name__ == "__main__":

@@ -19,6 +19,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 sys.dont_write_bytecode = True
+from harness.cases import unittest_main  # noqa: E402
 from harness.cluster import Admin  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
 from harness.script import NOT_RUN, argument_parser  # noqa: E402
@@ -357,4 +358,4 @@ if __name__ == "__main__":
     parser = argument_parser()
     known, rest = parser.parse_known_args()
     program = os.path.abspath(known.kubeproof)
-    unittest.main(argv=[sys.argv[0], *rest])
+    unittest_main(rest)

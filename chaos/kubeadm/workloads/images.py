@@ -8,7 +8,8 @@ import threading
 from pathlib import Path
 
 from harness.repository import ROOT
-from shared_cluster import Cluster, NotRun, output_of
+from harness.cases import NotRun
+from shared_cluster import Cluster, output_of
 
 APP = "workload-app:1"
 REDIS = "redis:7"

@@ -5,6 +5,8 @@ Each must have no finding beside those of findings.yaml, and each of those must 
 remaining arguments are instead flags for one hunt of each operator.
 """
 
+import functools
+import itertools
 import os
 import subprocess
 import sys
@@ -12,8 +14,9 @@ import tempfile
 from pathlib import Path
 
 import yaml
+from harness import cases
 from harness.peers import Missing
-from harness.script import NOT_RUN, argument_parser
+from harness.script import argument_parser
 from operators import HERE, OPERATORS
 
 
@@ -28,19 +31,37 @@ def hunt(program, operator, flags, out):
     return done.returncode, done.stdout
 
 
-def failures_of(program, operator, known, duration):
+@functools.cache
+def installed(name):
+    """Returns the operator, or the reason why it cannot be installed."""
+    try:
+        return OPERATORS[name]()
+    except Missing as error:
+        return cases.NotRun(f"{name} cannot be installed: {error}")
+
+
+def check(program, operator, known, finding, duration):
+    """Checks that this finding recurs or, without one, that a hunt has no other findings than the known ones."""
+    if isinstance(operator, cases.NotRun):
+        raise operator
     with tempfile.TemporaryDirectory(prefix="kp-real-operator-") as out:
+        if finding:
+            code, said = hunt(program, operator, finding["flags"], out)
+            assert code == 1 and all(part in said for part in finding["shows"].split("*")), "it does not recur"
+            return
         accepted = Path(out, "accepted.txt")
         patterns = [each["shows"] for each in known["findings"]]
         accepted.write_text("\n".join(patterns + known.get("accepted", [])), encoding="utf-8")
         flags = [f"--scenario={known['sample']}", f"--duration={duration}", f"--accept={accepted}"]
         code, said = hunt(program, operator, flags, out)
-        failures = [] if code == 0 and ": healthy, with " in said else [f"the hunt exits with {code}"]
-        for finding in known["findings"]:
-            code, said = hunt(program, operator, finding["flags"], out)
-            if code != 1 or not all(part in said for part in finding["shows"].split("*")):
-                failures.append(f"{finding['id']} does not recur")
-        return failures
+        assert code == 0 and ": healthy, with " in said, f"the hunt exits with {code}"
+
+
+def hunt_once(program, operator, flags, out):
+    if isinstance(operator, cases.NotRun):
+        raise operator
+    code, _ = hunt(program, operator, flags, out)
+    assert code == 0, f"the hunt exits with {code}"
 
 
 def main():
@@ -51,20 +72,18 @@ def main():
     options, flags = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
     known = yaml.safe_load((HERE / "findings.yaml").read_text(encoding="utf-8"))
-    failures, missing = [], []
-    for name in options.operators.split(","):
-        try:
-            operator = OPERATORS[name]()
-        except Missing as error:
-            missing.append(f"not run: {name} cannot be installed: {error}")
-            continue
-        if options.hunt:
-            code, _ = hunt(program, operator, flags, os.path.abspath(options.hunt) + "/" + name)
-            failures += [f"{name}: the hunt exits with {code}"] if code != 0 else []
-        else:
-            failures += [f"{name}: {each}" for each in failures_of(program, operator, known[name], options.time)]
-    print(*failures, *missing, sep="\n")
-    return 1 if failures else NOT_RUN if missing else 0
+    names = options.operators.split(",")
+    if options.hunt:
+        return cases.conclude(cases.run(name, functools.partial(
+            hunt_once, program, installed(name), flags, f"{os.path.abspath(options.hunt)}/{name}")) for name in names)
+    checks = {f"{name}/{finding['id'] if finding else 'hunt'}": (name, finding)
+              for name in names for finding in [None, *known[name]["findings"]]}
+    outcomes = []
+    for case in itertools.takewhile(lambda _: not cases.is_late(), cases.selected(checks)):
+        name, finding = checks[case]
+        outcomes.append(cases.run(case, functools.partial(check, program, installed(name), known[name], finding,
+                                                          options.time)))
+    return cases.conclude(outcomes)
 
 
 if __name__ == "__main__":
