@@ -18,6 +18,7 @@
 #include "fixtures/user/secrets/sources.h"
 #include "fixtures/user/secrets/terminal.h"
 #include "reference/base/mutant.h"
+#include "reports/runs/earlier_run.h"
 
 namespace kp::cli {
 namespace {
@@ -61,6 +62,8 @@ bool JudgesForeignInput(int argc, char** argv) {
 }  // namespace
 
 int Dispatch(int argc, char** argv) {
+  // "ld.so --library-path DIRECTORY kubeproof ...", as CopyOwnBinary has prepared it.
+  if (argc > 3 && std::string_view(argv[0]).ends_with("/ld.so")) return Dispatch(argc - 3, argv + 3);
   if (const Program upstream = UpstreamProgram(argv[0]); upstream != nullptr) return upstream(argc, argv);
   int next = 1;
   if (next < argc && std::string_view(argv[next]) == "--mutant") {
@@ -85,6 +88,7 @@ int Dispatch(int argc, char** argv) {
   // The arguments of `python` are those of the interpreter.
   const bool wants_help = name == word && name != "python" && AsksForHelp(argc - next, argv + next);
   if (wants_help) return PrintHelp(argc - next, argv + next);
+  SetOwnCommand(std::string(name) + " " + (next + 1 < argc ? argv[next + 1] : ""));
   if (JudgesForeignInput(argc - next, argv + next)) {
     HideCredentialsIn(std::vector<std::string>(argv + next, argv + argc));
     // These words are the names of files and namespaces, and numbers such as a seed.

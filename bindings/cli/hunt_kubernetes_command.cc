@@ -15,6 +15,7 @@
 #include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"
+#include "reports/runs/earlier_run.h"
 
 namespace kp::cli {
 namespace {
@@ -158,14 +159,21 @@ std::string SettingsOf(const SearchFlags& wanted) {
          (wanted.focus.empty() ? "" : " --focus " + Join(wanted.focus, ",")) + (wanted.no_faults ? " --no-faults" : "");
 }
 
-Result<hunt::Checkpoint> LoadCheckpoint(const SearchFlags& wanted) {
-  const std::string path = wanted.out + "/checkpoint.json";
+Result<hunt::Checkpoint> ReadCheckpoint(const std::string& directory, const SearchFlags& wanted) {
+  const std::string path = directory + "/checkpoint.json";
   const Result<std::string> text = ReadText(path);
   if (!text.ok()) return text.status();
   Result<hunt::Checkpoint> checkpoint = hunt::ParseCheckpoint(*text);
   if (!checkpoint.ok()) return Status(Code::kInvalidArgument, path + ": " + checkpoint.status().message());
   if (checkpoint->settings == SettingsOf(wanted)) return checkpoint;
   return Status(Code::kInvalidArgument, path + " is from a hunt with " + Quote(checkpoint->settings));
+}
+
+Result<hunt::Checkpoint> LoadCheckpoint(const SearchFlags& wanted) {
+  for (const std::string& run : RunsIn(wanted.out)) {
+    if (Result<hunt::Checkpoint> checkpoint = ReadCheckpoint(run, wanted); checkpoint.ok()) return checkpoint;
+  }
+  return ReadCheckpoint(wanted.out, wanted);
 }
 
 std::string SummaryOf(const hunt::Progress& progress) {

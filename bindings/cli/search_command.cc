@@ -5,6 +5,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/conclusion.h"
+#include "reports/runs/earlier_run.h"
 
 namespace kp::cli {
 
@@ -13,6 +14,8 @@ Result<search::Campaign> BeginSearch(const SearchStart& start) {
   const std::string path = start.out.empty() ? start.usual_directory : start.out;
   const Result<search::Ledger> earlier = start.resume ? search::LoadLedger(path, start.settings) : search::Ledger();
   if (!earlier.ok()) return Status(Code::kInvalidArgument, "--resume: " + earlier.status().message());
+  if (Status kept = path.empty() ? Status::Ok() : SetAsideEarlierSearch(path, start.settings, start.resume); !kept.ok())
+    return kept;
   Result<search::RunDirectory> directory = path.empty() ? search::RunDirectory() : search::RunDirectory::Open(path);
   if (!directory.ok()) {
     if (!start.out.empty()) return Status(Code::kInvalidArgument, "--out: " + directory.status().message());

@@ -5,15 +5,14 @@
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/secrets/redaction.h"
 #include "reference/base/strings.h"
+#include "reports/runs/earlier_run.h"
 
 namespace kp::search {
 namespace {
 
 constexpr char kLedgerFile[] = "search.json";
 
-}  // namespace
-
-Result<Ledger> LoadLedger(const std::string& directory, const std::string& settings) {
+Result<Ledger> ReadLedger(const std::string& directory, const std::string& settings) {
   const std::string path = directory + "/" + kLedgerFile;
   const Result<std::string> text = cli::ReadText(path);
   if (!text.ok()) return text.status();
@@ -21,6 +20,15 @@ Result<Ledger> LoadLedger(const std::string& directory, const std::string& setti
   if (!ledger.ok()) return Status(Code::kInvalidArgument, path + ": " + ledger.status().message());
   if (cli::Redacted(ledger->settings) == cli::Redacted(settings)) return ledger;
   return Status(Code::kInvalidArgument, path + " is from another search: " + Quote(ledger->settings));
+}
+
+}  // namespace
+
+Result<Ledger> LoadLedger(const std::string& directory, const std::string& settings) {
+  for (const std::string& run : cli::RunsIn(directory)) {
+    if (Result<Ledger> ledger = ReadLedger(run, settings); ledger.ok()) return ledger;
+  }
+  return ReadLedger(directory, settings);
 }
 
 Campaign::Campaign(CampaignOptions options, Ledger earlier)

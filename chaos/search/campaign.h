@@ -32,7 +32,8 @@ struct Coverage {
   int64_t left() const { return planned > tried + skipped ? planned - tried - skipped : 0; }
 };
 
-// Reads the ledger in `directory`. Returns kNotFound if there is none, and kInvalidArgument if it has other settings.
+// Reads the ledger in `directory`, or that of the last search with these settings that was moved aside there. Returns
+// kNotFound if there is none, and kInvalidArgument if it has other settings.
 Result<Ledger> LoadLedger(const std::string& directory, const std::string& settings);
 
 class Campaign {

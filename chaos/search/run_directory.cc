@@ -11,6 +11,7 @@
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/secrets/redaction.h"
 #include "reference/base/strings.h"
+#include "reports/runs/earlier_run.h"
 #include "reports/runs/report_file.h"
 
 namespace kp::search {
@@ -22,6 +23,7 @@ Result<RunDirectory> RunDirectory::Open(const std::string& path) {
   fs::create_directories(path, error);
   if (error) return Status(Code::kInvalidArgument, "cannot create " + path + ": " + error.message());
   if (access(path.c_str(), W_OK) != 0) return Status(Code::kInvalidArgument, "cannot write to " + path);
+  if (Status kept = cli::SetAsideOtherKind(path); !kept.ok()) return kept;
   for (const char* name : {"results.json", "junit.xml", "summary.md", "report.html"}) {
     if (Status removed = cli::RemoveReportFile(path + "/" + name); !removed.ok()) return removed;
   }

@@ -1,5 +1,6 @@
 #include "reports/runs/report_file.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
@@ -41,19 +42,22 @@ constexpr std::pair<std::string_view, std::string_view> kReportSignatures[] = {
 
 bool IsUsersFile(const fs::path& path) {
   std::error_code error;
-  if (!fs::is_regular_file(path, error) || fs::is_empty(path, error)) return false;
-  bool is_checked = false;
-  for (const auto& [name, signature] : kReportSignatures) {
-    if (path.filename() != name) continue;
-    std::string start(4096, '\0');
-    std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));
-    if (start.find(signature) != std::string::npos) return false;
-    is_checked = true;
-  }
-  return is_checked;
+  const auto has_name = [&](const auto& entry) { return path.filename() == entry.first; };
+  return fs::is_regular_file(path, error) && !fs::is_empty(path, error) &&
+         std::ranges::any_of(kReportSignatures, has_name) && !IsOwnReportFile(path.string());
 }
 
 }  // namespace
+
+bool IsOwnReportFile(const std::string& path) {
+  if (std::error_code error; !fs::is_regular_file(path, error)) return false;
+  return std::ranges::any_of(kReportSignatures, [&](const auto& entry) {
+    if (fs::path(path).filename() != entry.first) return false;
+    std::string start(4096, '\0');
+    std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));
+    return start.find(entry.second) != std::string::npos;
+  });
+}
 
 Status SetAsideUsersFile(const std::string& path) {
   if (!IsUsersFile(path)) return Status::Ok();
@@ -70,6 +74,14 @@ Status SetAsideUsersFile(const std::string& path) {
 Status WriteReportFile(const std::string& path, const std::string& text) {
   const Status kept = SetAsideUsersFile(path);
   return kept.ok() ? WriteFile(path, Redacted(text)) : kept;
+}
+
+Status RedactLog(const std::string& path) {
+  if (std::error_code error; !fs::is_regular_file(fs::symlink_status(path, error))) return Status::Ok();
+  const Result<std::string> text = ReadFile(path);
+  if (!text.ok()) return text.status();
+  const std::string redacted = Redacted(*text);
+  return redacted == *text ? Status::Ok() : WriteFile(path, redacted);
 }
 
 Status RemoveReportFile(const std::string& path) {

@@ -11,11 +11,16 @@ namespace kp::cli {
 // The first line of the YAML files among them.
 inline constexpr std::string_view kReportComment = "# Written by kubeproof.\n";
 
+// Whether the name and the content of the file are those of a report.
+bool IsOwnReportFile(const std::string& path);
+
 // Renames the file to PATH.original, with a warning, unless its content shows that kubeproof has written it.
 Status SetAsideUsersFile(const std::string& path);
 
 // The text is redacted.
 Status WriteReportFile(const std::string& path, const std::string& text);
 Status RemoveReportFile(const std::string& path);
+// Redacts a file that another program has written, if it is a regular one.
+Status RedactLog(const std::string& path);
 
 }  // namespace kp::cli

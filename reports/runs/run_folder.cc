@@ -5,6 +5,7 @@
 
 #include "fixtures/user/files/whole_file.h"
 #include "reports/render.h"
+#include "reports/runs/earlier_run.h"
 #include "reports/runs/report_file.h"
 
 namespace kp::cli {
@@ -38,6 +39,7 @@ Result<std::string> MakeRunFolder(const std::string& wanted, WallTime started, s
   if (!wanted.empty()) {
     fs::create_directories(wanted, error);
     if (error) return CannotWrite(wanted, error);
+    if (Status kept = SetAsideOtherKind(wanted); !kept.ok()) return kept;
     return wanted;
   }
   fs::create_directories(kRuns, error);
@@ -69,6 +71,7 @@ Status WriteRecordedRun(const std::string& folder, const history::Recording& rec
   std::error_code error;
   fs::create_directories(folder, error);
   if (error) return CannotWrite(folder, error);
+  if (Status kept = SetAsideOtherKind(folder); !kept.ok()) return kept;
   for (const auto& [name, text] : reports::RunFiles(recording, judgements)) {
     if (Status status = WriteReportFile(folder + "/" + name, text); !status.ok()) return status;
   }

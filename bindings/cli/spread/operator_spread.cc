@@ -12,6 +12,7 @@
 #include "chaos/spread/merged_operator_hunt.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
+#include "reports/runs/earlier_run.h"
 
 namespace kp::cli {
 namespace {
@@ -92,7 +93,8 @@ Result<HuntOperatorFlags> ReadSpreadOperatorHunt(const SpreadFlags& wanted) {
 }
 
 int ReportSpreadOperatorHunt(const HuntOperatorFlags& hunt, const SpreadFlags& wanted, const SpreadResult& result) {
-  const Result<search::RunDirectory> directory = search::RunDirectory::Open(wanted.out);
+  const Status kept = SetAsideEarlierSearch(wanted.out, "", /*resumes=*/false);
+  const Result<search::RunDirectory> directory = kept.ok() ? search::RunDirectory::Open(wanted.out) : kept;
   if (!directory.ok()) return Complain(kSpreadOperator, directory.status().message(), kEnvironment);
   Status written = WriteShardOutput(wanted.out, result.end.shards);
   spread::MergedOperatorHunt merged;

@@ -13,6 +13,7 @@
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
 #include "reports/replay_command.h"
+#include "reports/runs/earlier_run.h"
 #include "reports/runs/report_file.h"
 #include "reports/runs/run_folder.h"
 
@@ -126,7 +127,8 @@ int ReportSpreadRun(const SpreadFlags& wanted, const SpreadResult& result) {
 int ReportSpreadHunt(const SpreadFlags& wanted, const SpreadResult& result) {
   spread::MergedHunt merged;
   const auto gaps = spread::MergeShards(result.end.shards, [&](const auto& delivery) { return merged.Add(delivery); });
-  Status written = WriteShardOutput(wanted.out, result.end.shards);
+  Status written = SetAsideEarlierSearch(wanted.out, "", /*resumes=*/false);
+  if (written.ok()) written = WriteShardOutput(wanted.out, result.end.shards);
   for (const spread::MergedFinding& finding : merged.findings()) {
     if (written.ok()) written = WriteMergedFinding(wanted.out, finding);
   }

@@ -1,0 +1,119 @@
+#include "reports/runs/earlier_run.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+
+#include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/secrets/redaction.h"
+#include "reference/api/codecs/json.h"
+#include "reference/base/strings.h"
+#include "reports/literal_text.h"
+#include "reports/runs/report_file.h"
+
+namespace kp::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr char kEarlier[] = "earlier";
+constexpr size_t kNumberWidth = 4;
+
+std::string& OwnKind() {
+  static auto* kind = new std::string;
+  return *kind;
+}
+
+// "hunt store" for "kubeproof hunt store --seed 1".
+std::string KindOf(std::string_view command) {
+  ConsumePrefix(command, "kubeproof ");
+  const std::vector<std::string_view> words = Split(command, ' ');
+  const bool has_target = words.size() > 1 && (words[0] == "hunt" || words[0] == "chaos");
+  std::string kind = has_target ? std::string(words[0]) + " " + std::string(words[1]) : std::string(words[0]);
+  std::erase_if(kind, [](char c) { return c != ' ' && (c < 'a' || c > 'z'); });
+  return kind;
+}
+
+api::Value ReadJson(const fs::path& path) {
+  const Result<std::string> text = ReadText(path.string());
+  if (!text.ok()) return {};
+  const auto value = api::ParseJson(*text);
+  return value.ok() ? *value : api::Value();
+}
+
+// A results.json can have megabytes, and has the command in one of its first lines.
+std::string KindIn(const fs::path& directory) {
+  std::ifstream results(IsOwnReportFile((directory / "results.json").string()) ? directory / "results.json" : "");
+  std::string line;
+  for (int number = 0; number < 30 && std::getline(results, line); ++number) {
+    std::string_view command = line;
+    if (ConsumePrefix(command, R"( "command": ")")) return KindOf(command);
+  }
+  return KindOf(ReadJson(directory / "search.json")["options"].AsString());  // of a search that was killed
+}
+
+Status SetAside(const fs::path& directory, std::string kind) {
+  std::ranges::replace(kind, ' ', '-');
+  std::error_code error;
+  fs::create_directories(directory / kEarlier, error);
+  fs::path place;
+  for (size_t number = RunsIn(directory.string()).size(); !error; ++number) {
+    const std::string digits = std::to_string(number);
+    place = directory / kEarlier /
+            (std::string(kNumberWidth - std::min(kNumberWidth, digits.size()), '0') + digits + "-" + kind);
+    if (fs::create_directory(place, error)) break;
+  }
+  std::vector<fs::path> files;
+  for (const fs::directory_entry& entry : error ? fs::directory_iterator() : fs::directory_iterator(directory, error)) {
+    const fs::path name = entry.path().filename();
+    const bool is_of_hunt = name == "operator.log" || name == "permissions.txt" || name == "fields-without-effect.txt";
+    // The other directories of findings have names that no later run uses.
+    std::error_code absent;
+    const bool is_of_store =
+        fs::exists(entry.path() / "core.json", absent) && fs::exists(entry.path() / "again", absent);
+    if (IsOwnReportFile(entry.path().string()) || (is_of_hunt && kind == "hunt-operator") ||
+        (is_of_store && (kind == "hunt-store" || kind == "hunt-etcd"))) {
+      files.push_back(entry.path());
+    }
+  }
+  for (const fs::path& file : files) {
+    if (!error) fs::rename(file, place / file.filename(), error);
+  }
+  if (error)
+    return {Code::kPermissionDenied, "cannot keep the earlier run in " + directory.string() + ": " + error.message()};
+  std::fprintf(stderr, "kubeproof: moved the files of the earlier run to %s\n",
+               reports::Printable(place.string()).c_str());
+  return Status::Ok();
+}
+
+}  // namespace
+
+void SetOwnCommand(std::string_view command) { OwnKind() = KindOf(command); }
+
+Status SetAsideOtherKind(const std::string& directory) {
+  const std::string kind = OwnKind().empty() ? "" : KindIn(directory);
+  return kind.empty() || kind == OwnKind() ? Status::Ok() : SetAside(directory, kind);
+}
+
+Status SetAsideEarlierSearch(const std::string& directory, const std::string& settings, bool resumes) {
+  const std::string kind = KindIn(directory);
+  if (kind.empty() || kind != OwnKind()) return SetAsideOtherKind(directory);
+  const api::Value ledger = ReadJson(fs::path(directory) / "search.json");
+  const bool has_failed = !ledger["findings"].empty() ||
+                          ReadJson(fs::path(directory) / "results.json")["verdict"]["outcome"].AsString() == "fail";
+  const bool is_another = !ledger.is_null() && Redacted(ledger["options"].AsString()) != Redacted(settings);
+  return (has_failed && !resumes) || is_another ? SetAside(directory, kind) : Status::Ok();
+}
+
+std::vector<std::string> RunsIn(const std::string& directory) {
+  std::vector<std::string> runs;
+  std::error_code error;
+  for (const fs::directory_entry& entry : fs::directory_iterator(fs::path(directory) / kEarlier, error))
+    runs.push_back(entry.path().string());
+  std::ranges::sort(runs, std::greater());
+  runs.insert(runs.begin(), directory);
+  return runs;
+}
+
+}  // namespace kp::cli

@@ -1,0 +1,25 @@
+// The files of an earlier run in the directory that this one writes to. They are moved to DIRECTORY/earlier, unless
+// this run may replace them.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "reference/base/status.h"
+
+namespace kp::cli {
+
+// Names the command of this process, such as "hunt store --seed 1". Until then, no file is moved.
+void SetOwnCommand(std::string_view command);
+
+// Moves the files of a run of another command.
+Status SetAsideOtherKind(const std::string& directory);
+
+// Also moves those of a search that has other settings, or that has failed and is not resumed.
+Status SetAsideEarlierSearch(const std::string& directory, const std::string& settings, bool resumes);
+
+// Returns the directory itself, and then those of the runs that were moved, the latest first.
+std::vector<std::string> RunsIn(const std::string& directory);
+
+}  // namespace kp::cli
