@@ -86,8 +86,8 @@ class AuditOfRealTraffic(chaos_test.ChaosCase):
         self.assertRegex(self.audit(0, "--checks=pod-loss").splitlines()[-1],
                          r"^PASS: 1 check passed; \d+ requests succeeded.*left out: slow-dependency, .*rollout; only "
                          "GET / was tested; data was not checked")
-        self.assertRegex(self.audit(4, "--checks=pod-loss", "--tcp").splitlines()[-1],
-                         "^NO VERDICT: .*completes handshakes even if the application does not work")
+        self.assertRegex(self.audit(0, "--checks=pod-loss", "--tcp").splitlines()[-1],
+                         "^PASS: .*handshakes show only that the Service had an endpoint")
 
     def test_an_experiment_is_judged_by_the_objective_of_its_traffic(self):
         self.deploy("objective", {**SERVER, "lifecycle": {"preStop": {"sleep": {"seconds": 5}}}}, 2)

@@ -269,6 +269,7 @@ Result<AuditCommand> ParseAuditCommand(int argc, char** argv) {
   parser.List("checks", &options.checks);
   parser.List("dependency", &options.dependencies);
   parser.Boolean("optional-dependencies", &options.are_dependencies_optional);
+  parser.Boolean("skip-trial-pod", &options.skips_trial_pod);
   parser.Choice("o", {"text", "json"}, &command.format);
   parser.Text("out", &command.output);
   parser.Boolean("allow-disruptive", &command.allow_disruptive);

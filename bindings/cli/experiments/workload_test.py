@@ -155,6 +155,40 @@ class Workloads(ChaosCase):
         self.assertEqual(self.admin.call(pods)["items"], before)
         self.assertIn("delete-pods redis-", self.expect(0, *run, "--allow-data-loss"))
 
+    def test_only_a_declaration_makes_an_unknown_volume_scratch_space(self) -> None:
+        mounts = [{"name": "a", "mountPath": "/bitnami/redis/data"}, {"name": "b", "mountPath": "/tmp"}]
+        self.deploy("unknown", replicas=3, pod={"containers": [{"name": "a", "image": "a", "volumeMounts": mounts}],
+                                                "volumes": [{"name": name, "emptyDir": {}} for name in "ab"]})
+        run = ["run", "pod-loss", "--target=deploy/unknown", "--allow-disruptive"]
+        self.assertIn("in the volumes a (/bitnami/redis/data). If that", self.expect(2, *run))
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "unknown"}
+        path = self.write("scale", steadyState=[{"name": "a", "path": "/readyz"}], faults=[
+            {"fault": "change-object", "object": target, "patch": {"spec": {"replicas": 1}}, "for": "1s"}])
+        self.assertIn("may destroy all data", self.expect(2, "run", path, "--allow-disruptive"))
+
+        deployment = self.admin.call(APPS + "deployments/unknown")
+        deployment["metadata"]["annotations"]["chaos.kubeproof/scratch-volumes"] = "a"
+        del deployment["metadata"]["resourceVersion"]
+        self.admin.call(APPS + "deployments/unknown", deployment, method="PUT")
+        self.assertTrue(wait_until(
+            lambda: "may destroy" not in self.expect(0, "plan", "pod-loss", "--target=deploy/unknown"), 60))
+        self.assertIn("delete-pods unknown-", self.expect(0, *run))
+
+    def test_an_audit_takes_no_pod_away_if_a_new_one_lacks_its_secret(self) -> None:
+        self.admin.call(CORE + "secrets", {"metadata": {"name": "login"}, "stringData": {"user": "a"}})
+        variable = {"name": "A", "valueFrom": {"secretKeyRef": {"name": "login", "key": "user"}}}
+        self.deploy("orphan", "statefulsets", {"containers": [{"name": "a", "image": "a", "env": [variable]}]},
+                    replicas=2)
+        self.expose("orphan", "orphan")
+        pods = CORE + "pods?labelSelector=part%3Dorphan"
+        before = self.admin.call(pods)["items"]
+        audit = ["audit", "sts/orphan", "--image=a", "--allow-disruptive"]
+        self.admin.call(CORE + "secrets/login", {"metadata": {"name": "login"}}, method="PUT")
+        self.assertIn("needs the Secret login to have the key user", self.expect(4, *audit))
+        self.admin.call(CORE + "secrets/login", method="DELETE")
+        self.assertIn("needs the Secret login, which does not exist", self.expect(4, *audit))
+        self.assertEqual(self.admin.call(pods)["items"], before)
+
     def test_a_blocked_rollout_fails_with_its_reason_and_is_reverted(self) -> None:
         apart = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"part": "stuck"}}}
         self.deploy("stuck", replicas=2, pod={"affinity": {"podAntiAffinity": {
@@ -243,6 +277,7 @@ class Audit(ChaosCase):
 
         code, said = self.chaos(*audit)
         self.assertEqual(code, 1, said)
+        self.assertRegex(said, r"(?s)the additional pod kubeproof-trial-\w+ became ready.*delete-pods")
         self.assertRegex(said, r"pod-loss +fail: outage of .*\n +one-replica: ")
         history = self.chaos("history", "-n", "shop", "--kubeconfig", cluster.kubeconfig)[1]
         self.assertRegex(history, r"audit-web-pod-loss +fail")
@@ -257,6 +292,27 @@ class Audit(ChaosCase):
             self.assertTrue(wait_until(lambda: len(left()) >= 2, 60))
             run.kill()
         self.assertTrue(wait_until(lambda: not left(), 60), left())
+        self.assertTrue(wait_until(lambda: len(admin.call(CORE + "pods")["items"]) == 1, 60))
+
+        # The running pod has read its ConfigMap, and a new one would get a typo.
+        admin.call(CORE + "configmaps", {"metadata": {"name": "mode"}, "data": {"MODE": "http"}})
+        deployment = admin.call(APPS + "deployments/web")
+        del deployment["metadata"]["resourceVersion"]
+        deployment["spec"]["template"]["spec"]["containers"][0].update(
+            args=["$(MODE)"], envFrom=[{"configMapRef": {"name": "mode"}}])
+        admin.call(APPS + "deployments/web", deployment, method="PUT")
+
+        def running() -> Any:
+            return [(pod["metadata"]["uid"], pod["spec"]["containers"][0]["args"], pod["status"]["containerStatuses"])
+                    for pod in admin.call(CORE + "pods?labelSelector=app")["items"]
+                    if "containerStatuses" in pod["status"]]
+        self.assertTrue(wait_until(lambda: [args for _, args, _ in running()] == [["$(MODE)"]], 60))
+        admin.call(CORE + "configmaps/mode", {"metadata": {"name": "mode"}, "data": {"MODE": "htpp"}}, method="PUT")
+        before = running()
+        code, said = self.chaos(*audit, "--recover-within=5s")
+        self.assertEqual(code, 4, said)
+        self.assertIn("no fault was injected, because a lost pod might not come back: an additional pod does not", said)
+        self.assertEqual((running(), left()), (before, []))
 
 
 if __name__ == "__main__":

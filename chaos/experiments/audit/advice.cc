@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "chaos/experiments/runner/forecast/harm_forecast.h"
+#include "chaos/experiments/runner/forecast/pod_data.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"
@@ -25,7 +25,7 @@ bool HasState(const Subject& subject) {
   const bool is_exclusive =
       target.replicas() == 1 && target.object["spec"]["strategy"]["type"].AsString() == "Recreate";
   return may_be_database || is_exclusive || target.kind == "StatefulSet" ||
-         HasPersistentVolume(target.pod_template()) || MayKeepDataInPod(target.pod_template());
+         HasPersistentVolume(target.pod_template()) || KeepsDataInPods(target);
 }
 
 Value PodPatch(const Value& spec) { return Value::EmptyObject().With({"spec", "template", "spec"}, spec); }
@@ -206,7 +206,9 @@ Advice AdviceOnAvailability(Weakness weakness, const Subject& subject) {
               target.replicas() > 1 ? StrategyPatch(subject, 0, 1) : Value()};
     default:
       return {"data-in-emptydir",
-              "The data ends with its pod. Unless it is a cache, keep it in a PersistentVolumeClaim."};
+              std::string("The data ends with its pod. Keep it in a PersistentVolumeClaim or, if the volume is scratch "
+                          "space, list its name in the workload's annotation ") +
+                  kScratchVolumes + "."};
   }
 }
 
@@ -290,7 +292,7 @@ Advice AdviceFor(Weakness weakness, const Subject& subject, const std::optional<
   const Target& target = subject.target;
   if (advice.patch.is_null()) return advice;
   // A change of the template replaces the pods.
-  if (advice.patch["spec"].Has("template") && std::ranges::any_of(target.pods, KeepsStateInPod)) {
+  if (advice.patch["spec"].Has("template") && KeepsDataInPods(target)) {
     return {advice.id, advice.text + " Save the data first, because the change replaces all pods."};
   }
   advice.command =

@@ -40,7 +40,7 @@ TEST(Advice, AddsNoReplicaBesideAnEmptyDirThatMayHaveData) {
   EXPECT_EQ(AdviceFor(kOneReplica, WithEmptyDirAt("/uploads"), {}).command, "");
   EXPECT_THAT(AdviceFor(kOneReplica, WithEmptyDirAt("/tmp"), {}).command, HasSubstr("replicas"));
   EXPECT_TRUE(WeaknessesOf(WithEmptyDirAt("/var/lib/registry")).contains(kDataInPods));
-  EXPECT_FALSE(WeaknessesOf(WithEmptyDirAt("/var/lib/nginx/tmp")).contains(kDataInPods));
+  EXPECT_FALSE(WeaknessesOf(WithEmptyDirAt("/var/cache/nginx")).contains(kDataInPods));
 }
 
 TEST(Advice, ChangesTheBudgetThatExists) {

@@ -5,6 +5,7 @@
 #include "chaos/experiments/audit/dependencies.h"
 #include "chaos/experiments/audit/kill_watch.h"
 #include "chaos/experiments/audit/trial_pause.h"
+#include "chaos/experiments/audit/trial_pod.h"
 #include "chaos/experiments/host/guarded_traffic.h"
 #include "chaos/experiments/host/local_runs.h"
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
@@ -107,6 +108,14 @@ class Auditor {
   void Say(const std::string& text) const { on_step_(current_, text); }
 
   Status Prepare(PlannedCheck& check) {
+    if (!std::exchange(has_tried_pod_, true)) {
+      const auto shown = TryNewPod(cluster_, ground_, target_, plan_.options);
+      if (!shown.ok()) {
+        return {shown.status().code(),
+                "no fault was injected, because a lost pod might not come back: " + shown.status().message()};
+      }
+      Say(*shown);
+    }
     if (traffic_ && traffic_->avoided_nodes() != check.nodes) RemoveTraffic();
     if (Status started = traffic_ ? Status::Ok() : StartTraffic(check.nodes); !started.ok()) return started;
     if (Status shown = reach_ ? Status::Ok() : ShowReach(); !shown.ok()) return shown;
@@ -251,6 +260,7 @@ class Auditor {
   Check current_ = Check::kPodLoss;
   std::optional<GuardedTraffic> traffic_;  // of consecutive checks
   std::optional<Reach> reach_;
+  bool has_tried_pod_ = false;
   bool has_surveyed_ = false;
   std::string connections_;  // the result of the survey, as a sentence
   std::string unsurveyed_;   // or the reason why there is none

@@ -262,11 +262,12 @@ TEST(Dependencies, AreTheServersOutsideTheWorkloadAndItsPlatform) {
             (Dependencies{{"10.96.0.3", "data/db"}, {"2001:db8::1", "[2001:db8::1]:443"}}));
 }
 
-TEST(Judge, HandshakesCanFailButNotPass) {
+TEST(Judge, HandshakesShowOnlyThatTheServiceHasAnEndpoint) {
   const AuditOptions tcp{.traffic = {.protocol = Protocol::kTcp}};
   for (const Check check : {Check::kSlowDependency, Check::kDnsOutage, Check::kRollout}) {
     EXPECT_EQ(Judge(check, Observed({.requests = 99}), {}, {}).outcome, Outcome::kPass);
-    EXPECT_EQ(Judge(check, Observed({.requests = 99}), {}, tcp).outcome, Outcome::kInconclusive);
+    EXPECT_EQ(Judge(check, Observed({.requests = 99}), {}, tcp).outcome,
+              NeedsRealWork(check) ? Outcome::kInconclusive : Outcome::kPass);
     EXPECT_EQ(Judge(check, Observed({.requests = 99, .failed = 9, .outage = 1s}), {}, tcp).outcome, Outcome::kFail);
   }
 }
@@ -320,8 +321,11 @@ TEST(Judge, ACrashMayCostAFewSecondsIfAnotherPodServes) {
 
 TEST(Judge, RequestsCannotShowThatDataHasSurvived) {
   const Observation good = Observed({.requests = 99});
-  EXPECT_EQ(Judge(Check::kRollout, good, {kDataInPods}, {}).outcome, Outcome::kInconclusive);
-  EXPECT_EQ(Judge(Check::kRollout, good, {kDataInPods}, {.traffic = {.protocol = Protocol::kCommand}}).outcome,
+  EXPECT_EQ(Judge(Check::kRollout, good, {kDataInPods, kNoLastingState}, {}).outcome, Outcome::kInconclusive);
+  EXPECT_THAT(Judge(Check::kRollout, good, {kDataInPods}, {}).message,
+              HasSubstr("have lost the data of their volumes"));
+  EXPECT_EQ(Judge(Check::kRollout, good, {kDataInPods, kNoLastingState}, {.traffic = {.protocol = Protocol::kCommand}})
+                .outcome,
             Outcome::kPass);
 }
 
@@ -376,8 +380,8 @@ spec:
   volumes: [{name: a, emptyDir: {}}, {name: b, persistentVolumeClaim: {}}]
 )");
   EXPECT_THAT(RisksOf(subject), ElementsAre(kDataInPods));
-  subject.target.pods[0] = subject.target.pods[0].With(
-      {"spec", "containers"}, Yaml("[{volumeMounts: [{name: a, mountPath: /var/lib/istio/data}]}]"));
+  subject.target.pods[0] =
+      subject.target.pods[0].With({"spec", "containers"}, Yaml("[{volumeMounts: [{name: a, mountPath: /tmp}]}]"));
   EXPECT_THAT(RisksOf(subject), ElementsAre());
 }
 

@@ -3,7 +3,7 @@
 
 #include "chaos/experiments/audit/verdict.h"
 #include "chaos/experiments/runner/faults/rollout_break.h"
-#include "chaos/experiments/runner/forecast/harm_forecast.h"
+#include "chaos/experiments/runner/forecast/pod_data.h"
 #include "reference/api/views/pod.h"
 
 namespace kp::chaos::audit {
@@ -112,7 +112,9 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
   if (check == Check::kContainerCrash && !observed.run.recovery) return {kNoRecoveryFromCrash};
   if (observed.measured.failed == 0 && !NeedsRealWork(check)) return {};
   // The pods are back, and the traffic that reads their data still fails.
-  const bool had_data = weaknesses.contains(kDataInPods) || std::ranges::any_of(observed.pods_before, MayKeepDataInPod);
+  const bool had_data =
+      std::ranges::any_of(observed.pods_before, [](const Value& pod) { return !VolumesWithData(pod, {}).empty(); }) ||
+      weaknesses.contains(kDataInPods);
   const bool reads_data = !observed.request || !observed.request->is_query;
   if (ReplacesPods(check) && had_data && reads_data && observed.run.recovery && !observed.traffic.ok())
     return {kDataInPods};

@@ -8,6 +8,7 @@
 #include "chaos/experiments/runner/cluster/workload_status.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/experiments/runner/forecast/harm_forecast.h"
+#include "chaos/experiments/runner/forecast/pod_data.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 

@@ -4,6 +4,8 @@
 
 #include "chaos/experiments/audit/advice.h"
 #include "chaos/experiments/audit/trial_pause.h"
+#include "chaos/experiments/audit/trial_pod.h"
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/page.h"
@@ -86,13 +88,29 @@ std::string TrafficText(const TrafficRoute& route) {
   if (!route.unbalanced.empty())
     text += "  the Service " + route.unbalanced +
             ", so the audit calls a temporary copy of it that reaches all ready pods\n";
-  if (spec.protocol == Protocol::kTcp) text += "  with handshakes, checks can fail, but cannot pass\n";
+  if (spec.protocol == Protocol::kTcp)
+    text += "  with handshakes, the checks of dependencies and DNS can fail, but cannot pass\n";
   return text;
 }
 
 std::string PauseText(const AuditPlan& plan) {
   if (plan.may_pause.ok()) return DescribeTrialPause(plan.subject.target, plan.options);
   return "the pods cannot be paused to show that the traffic depends on them: " + plan.may_pause.message();
+}
+
+// Returns the pods that the last fault has left unready, with the reasons, or an empty string.
+std::string LastingDamage(const std::vector<Finding>& findings) {
+  std::vector<std::string> broken;
+  for (const Finding& finding : findings) {
+    if (finding.observed.run.recovery) continue;
+    for (const Value& pod : finding.observed.pods_after) {
+      if (const std::string why = WhyPodIsNotReady(pod); !why.empty())
+        broken.push_back(pod["metadata"]["name"].str() + " (" + why + ")");
+    }
+  }
+  return broken.empty()
+             ? ""
+             : "the workload is worse than before the audit; these pods are not ready: " + Join(broken, ", ");
 }
 
 std::string AuditPage(const std::string& data) {
@@ -129,7 +147,7 @@ std::string PlanText(const AuditPlan& plan) {
   std::string text =
       "audit of " + subject.target.ToString() + " in " + subject.target.ns + "\n" + TrafficText(subject.route);
   if (NeedsTrialPause(plan.options)) text += "  " + PauseText(plan) + "\n";
-  text += "plan:\n";
+  text += "plan:\n  " + DescribeTrialPod(subject.target, plan.options) + "\n";
   for (const PlannedCheck& check : plan.checks) {
     text += "  " + Cell(NameOf(check.check)) +
             (check.skipped.empty() ? check.experiment.about : "skipped: " + check.skipped) + "\n";
@@ -139,6 +157,7 @@ std::string PlanText(const AuditPlan& plan) {
 }
 
 Value PlanValue(const AuditPlan& plan) {
+  const Value notes = NeedsTrialPause(plan.options) ? api::Arr({PauseText(plan)}) : Value::EmptyArray();
   Value checks = Value::EmptyArray();
   for (const PlannedCheck& check : plan.checks) {
     const Value named =
@@ -150,13 +169,14 @@ Value PlanValue(const AuditPlan& plan) {
               {"workload", plan.subject.target.ToString()},
               {"namespace", plan.subject.target.ns},
               {"url", UrlOf(plan.subject, {})},
-              {"notes", NeedsTrialPause(plan.options) ? api::Arr({PauseText(plan)}) : Value::EmptyArray()},
+              {"notes", notes.Append(DescribeTrialPod(plan.subject.target, plan.options))},
               {"checks", checks},
               {"risks", ValueOf(RisksOf(plan.subject, {}))}});
 }
 
 std::string ResultText(const AuditPlan& plan, const std::vector<Finding>& findings) {
-  std::string text = "results:\n";
+  const std::string damage = LastingDamage(findings);
+  std::string text = (damage.empty() ? "" : "warning: " + damage + "\n") + "results:\n";
   for (const Finding& finding : findings) {
     text += "  " + Cell(NameOf(finding.check)) + std::string(OutcomeName(finding.outcome)) + ": " +
             MessageOf(finding, plan.subject, "\n  " + Cell("")) + "\n";
@@ -182,7 +202,10 @@ Value ResultValue(const AuditPlan& plan, const std::vector<Finding>& findings) {
     checks = checks.Append(measured.requests == 0 ? check : observed);
   }
   const reports::Verdict verdict = reports::Decide(ClaimOfAudit(plan, findings));
+  std::vector<Value> notes(planned["notes"].items().begin(), planned["notes"].items().end());
+  if (const std::string damage = LastingDamage(findings); !damage.empty()) notes.insert(notes.begin(), damage);
   return planned.With("checks", checks)
+      .With("notes", Value::Array(std::move(notes)))
       .With("limits", Value::Array({verdict.limits().begin(), verdict.limits().end()}))
       .With("risks", ValueOf(RisksOf(plan.subject, findings)))
       .With("url", UrlOf(plan.subject, findings))

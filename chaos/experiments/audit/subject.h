@@ -19,6 +19,7 @@ struct AuditOptions {
   std::string prometheus;                  // the Service that answers it, as NAME or NAMESPACE/NAME
   std::vector<std::string> dependencies;   // empty: the other Services of the namespace, and what the pods connect to
   bool are_dependencies_optional = false;  // requests must succeed without them
+  bool skips_trial_pod = false;
   Duration latency = 500ms;
   std::optional<Duration> duration;  // by default it depends on the check and on the probes
   Duration tolerated{};

@@ -125,7 +125,8 @@ Claim ClaimOfCheck(Check check, const Observation& observed, const std::set<Weak
         "a health check may not use the dependencies; name a real request with --path or --method, or leave this check "
         "out with --checks");
   }
-  JudgeMeasurement(measured, options.traffic, claim);
+  JudgeMeasurement(measured, options.traffic, claim,
+                   NeedsRealWork(check) ? TrafficShows::kApplication : TrafficShows::kEndpoints);
   if (observed.reach != Reach::kShown) {
     const std::string unshown = "only agents can show that the " + options.traffic.unit() + " depend on these pods";
     observed.reach == Reach::kLikely ? claim.Limit(unshown) : claim.Doubt(unshown);
@@ -149,7 +150,10 @@ Claim ClaimOfCheck(Check check, const Observation& observed, const std::set<Weak
     if (observed.is_worker && !IsQuery(observed)) JudgeJobsInProgress(observed, options.traffic, claim);
     const std::string lost = "the replaced pods have lost the data of their volumes";
     if (weaknesses.contains(Weakness::kDataInPods)) {
-      options.traffic.protocol == Protocol::kCommand
+      // Protocols without requests are mostly those of databases.
+      const bool is_store =
+          weaknesses.contains(Weakness::kNoLastingState) || options.traffic.protocol == Protocol::kTcp;
+      options.traffic.protocol == Protocol::kCommand || !is_store
           ? claim.Limit(lost)
           : claim.Doubt(lost + ", which only a command that reads it can judge");
     }

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "chaos/experiments/runner/forecast/harm_forecast.h"
+#include "chaos/experiments/runner/forecast/pod_data.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::audit {
@@ -113,6 +113,11 @@ Weakness CauseOfKill(const Target& target, Duration work) {
   return left < needed ? Weakness::kShortGracePeriod : Weakness::kIgnoresSigterm;
 }
 
+bool KeepsDataInPods(const Target& target) {
+  return std::ranges::any_of(target.pods,
+                             [&](const Value& pod) { return !VolumesWithData(pod, {target.object}).empty(); });
+}
+
 std::set<Weakness> WeaknessesOf(const Subject& subject) {
   using enum Weakness;
   const Target& target = subject.target;
@@ -121,7 +126,9 @@ std::set<Weakness> WeaknessesOf(const Subject& subject) {
   if (target.replicas() == 1) found.insert(kOneReplica);
   if (target.replicas() > 1) AddWeaknessesOfPlacement(subject, found);
   if (RolloutStopsAllPods(target)) found.insert(kRolloutStopsAllPods);
-  if (std::ranges::any_of(target.pods, KeepsStateInPod)) found.insert(kDataInPods);
+  if (KeepsDataInPods(target)) found.insert(kDataInPods);
+  if (target.kind == "StatefulSet" && std::ranges::none_of(target.pods, HasPersistentVolume))
+    found.insert(kNoLastingState);
   if (target.kind == "DaemonSet") return found;  // drains leave its pods alone
   const Value status = subject.budgets.empty() ? Value() : subject.budgets.front()["status"];
   const int64_t kept = status["desiredHealthy"].AsInt();

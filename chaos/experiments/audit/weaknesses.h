@@ -24,6 +24,7 @@ enum class Weakness : unsigned char {
   kShallowReadinessProbe,
   kProxyOutlivesApplication,
   kLooseBudget,
+  kNoLastingState,  // a StatefulSet has no persistent volume
   // These show only under a fault, and not in the manifest.
   kLivenessNeedsDependency,
   kReadinessNeedsDependency,
@@ -41,6 +42,9 @@ inline bool IsRisk(Weakness weakness) { return weakness < Weakness::kContainerWi
 
 // Explains why a container outlived its grace period, given the time that one request takes.
 Weakness CauseOfKill(const Target& target, Duration work);
+
+// Whether a pod has a volume that ends with it, and that is not shown to be scratch space.
+bool KeepsDataInPods(const Target& target);
 
 std::set<Weakness> WeaknessesOf(const Subject& subject);
 

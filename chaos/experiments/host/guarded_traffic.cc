@@ -15,6 +15,21 @@ std::vector<std::string> GuardFlags(const cli::Ground& ground, const std::string
   return flags;
 }
 
+Result<OpenRun> OpenJournalOfPod(fixtures::Cluster& cluster, const std::string& name, const Value& pod,
+                                 const std::string& id) {
+  // A journal holds an experiment, and that needs a probe.
+  const Value probe = Obj({{"name", "the pod runs"},
+                           {"object", Obj({{"apiVersion", "v1"}, {"kind", "Pod"}, {"name", pod["metadata"]["name"]}})},
+                           {"expect", "self.status.phase == 'Running'"}});
+  const Value spec =
+      Obj({{"namespace", pod["metadata"]["namespace"]}, {"objects", Arr({pod})}, {"steadyState", Arr({probe})}});
+  const auto owner = Experiment::FromValue(Obj({{"apiVersion", "chaos.kubeproof/v1"},
+                                                {"kind", "Experiment"},
+                                                {"metadata", Obj({{"name", name}})},
+                                                {"spec", spec}}));
+  return owner.ok() ? OpenJournal(cluster, *owner, id) : owner.status();
+}
+
 GuardedTraffic::GuardedTraffic(fixtures::Cluster& cluster, const cli::Ground& ground, const TrafficRoute& route,
                                Duration lifetime, const std::vector<std::string>& avoided_nodes)
     : cluster_(cluster),
@@ -27,17 +42,7 @@ GuardedTraffic::GuardedTraffic(fixtures::Cluster& cluster, const cli::Ground& gr
 
 Status GuardedTraffic::Start(const std::string& name, const std::vector<Objective>& objectives,
                              const ReadVariable& variable) {
-  // A journal holds an experiment, and that needs a probe.
-  const Value probe = Obj({{"name", "the traffic pod runs"},
-                           {"object", Obj({{"apiVersion", "v1"}, {"kind", "Pod"}, {"name", pod_.ref().name}})},
-                           {"expect", "self.status.phase == 'Running'"}});
-  const Value spec =
-      Obj({{"namespace", pod_.ref().ns}, {"objects", Arr({pod_.manifest()})}, {"steadyState", Arr({probe})}});
-  const auto owner = Experiment::FromValue(Obj({{"apiVersion", "chaos.kubeproof/v1"},
-                                                {"kind", "Experiment"},
-                                                {"metadata", Obj({{"name", name}})},
-                                                {"spec", spec}}));
-  const auto journal = owner.ok() ? OpenJournal(cluster_, *owner, id_) : owner.status();
+  const auto journal = OpenJournalOfPod(cluster_, name, pod_.manifest(), id_);
   if (!journal.ok()) return journal.status();
   journal_ = *journal;
   stop_.ReadJournal(JournalOf(id_, journal->ns));

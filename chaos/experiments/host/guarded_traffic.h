@@ -16,6 +16,10 @@ namespace kp::chaos {
 // Returns the flags of an UndoGuard for one run.
 std::vector<std::string> GuardFlags(const cli::Ground& ground, const std::string& run, const std::string& ns);
 
+// Opens the journal of a run that only creates this pod. `chaos stop` knows the run by `name`.
+Result<OpenRun> OpenJournalOfPod(fixtures::Cluster& cluster, const std::string& name, const api::Value& pod,
+                                 const std::string& id);
+
 class GuardedTraffic {
  public:
   GuardedTraffic(fixtures::Cluster& cluster, const cli::Ground& ground, const TrafficRoute& route, Duration lifetime,

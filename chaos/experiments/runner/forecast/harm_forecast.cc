@@ -1,7 +1,6 @@
 #include "chaos/experiments/runner/forecast/harm_forecast.h"
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "chaos/experiments/runner/cluster/awaited_call.h"
@@ -10,6 +9,7 @@
 #include "chaos/experiments/runner/cluster/workload_status.h"
 #include "chaos/experiments/runner/faults/object_faults.h"
 #include "chaos/experiments/runner/forecast/object_forecast.h"
+#include "chaos/experiments/runner/forecast/pod_data.h"
 #include "chaos/operators/world.h"
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
@@ -33,34 +33,6 @@ bool IsOfStatefulSet(const Value& pod) {
                              [](const Value& owner) { return owner["kind"].AsString() == "StatefulSet"; });
 }
 
-std::vector<std::string> WritableMountsOf(const Value& pod, const Value& volume) {
-  std::vector<std::string> paths;
-  for (const Value& container : pod["spec"]["containers"].items()) {
-    for (const Value& mount : container["volumeMounts"].items()) {
-      if (mount["name"] == volume["name"] && !mount["readOnly"].AsBool()) paths.push_back(mount["mountPath"].str());
-    }
-  }
-  return paths;
-}
-
-bool IsEphemeral(const Value& volume) { return volume.Has("emptyDir") || volume.Has("ephemeral"); }
-
-bool IsScratchPath(const std::string& path) {
-  return std::ranges::any_of(
-      std::array{"/tmp/", "/var/tmp/", "/run/", "/var/run/", "/dev/", "/etc/", "/var/cache/", "/var/log/",
-                 "/var/lib/istio/", "/var/lib/nginx/", "/var/lib/haproxy/", "/var/lib/varnish/"},
-      [&](const char* prefix) { return (path + "/").starts_with(prefix); });
-}
-
-bool IsStatePath(const std::string& path) { return path.starts_with("/var/lib/") && !IsScratchPath(path); }
-
-bool IsDatabasePath(const std::string& path) {
-  return std::ranges::any_of(
-      std::array{"/data/", "/var/lib/postgresql/", "/var/lib/mysql/", "/var/lib/redis/", "/var/lib/rabbitmq/",
-                 "/pgdata/", "/bitnami/postgresql/", "/bitnami/mariadb/", "/bitnami/mysql/", "/bitnami/mongodb/"},
-      [&](const char* prefix) { return (path + "/").starts_with(prefix); });
-}
-
 size_t UnavailableInRollout(const Value& workload, const std::string& kind, size_t pods) {
   const Value& strategy = workload["spec"][kind == "Deployment" ? "strategy" : "updateStrategy"];
   if (strategy["type"].AsString() == "Recreate") return pods;
@@ -80,9 +52,31 @@ Result<Replacement> ReplacedByRollout(const ObjectFault& fault, fixtures::Cluste
   return Replacement{*pods, UnavailableInRollout(*workload, kind, pods->size())};
 }
 
+Result<std::vector<Value>> PodsOnNodes(const std::vector<std::string>& nodes, fixtures::Cluster& cluster) {
+  const auto pods =
+      AwaitCall(cluster, [&](client::ObjectDone done) { ListPodsOnNodes(cluster.client(), nodes, std::move(done)); });
+  if (!pods.ok()) return pods.status();
+  return std::vector<Value>(pods->items().begin(), pods->items().end());
+}
+
+// The patch or its reversal can replace the pods of a workload, and a taint can evict those of a node.
+Result<Replacement> ReplacedByPatch(const ObjectFault& fault, fixtures::Cluster& cluster) {
+  const Value& spec = fault.patch["spec"];
+  if (fault.object["kind"].AsString() == "Node" && spec.Has("taints")) {
+    const auto pods = PodsOnNodes({fault.object["metadata"]["name"].str()}, cluster);
+    if (!pods.ok()) return pods.status();
+    return Replacement{*pods};
+  }
+  if (fault.object["apiVersion"].AsString() != "apps/v1" || !(spec.Has("template") || spec.Has("replicas")))
+    return Replacement();
+  const auto rollout = ReplacedByRollout(fault, cluster);
+  return rollout.ok() ? Replacement{rollout->pods} : rollout;
+}
+
 Result<Replacement> ReplacedBy(const ObjectFault& fault, const Safety& safety, fixtures::Cluster& cluster) {
   using enum FaultKind;
   if (fault.kind == kRestartWorkload) return ReplacedByRollout(fault, cluster);
+  if (fault.kind == kChangeObject) return ReplacedByPatch(fault, cluster);
   if (fault.kind != kDeletePods && fault.kind != kEvictPods && !EmptiesNodes(fault)) return Replacement();
   const auto objects = AwaitList(cluster, fault.on_nodes() ? client::ObjectRef{client::kNodes, "", "", ""}
                                                            : client::ObjectRef{client::kPods, fault.ns, "", ""});
@@ -92,11 +86,10 @@ Result<Replacement> ReplacedBy(const ObjectFault& fault, const Safety& safety, f
     return Replacement{*candidates, fault.kind == kDeletePods ? fault.share.Of(candidates->size()) : 0};
   std::vector<std::string> nodes;
   for (const Value& node : *candidates) nodes.push_back(node["metadata"]["name"].str());
-  const auto pods =
-      AwaitCall(cluster, [&](client::ObjectDone done) { ListPodsOnNodes(cluster.client(), nodes, std::move(done)); });
+  const auto pods = PodsOnNodes(nodes, cluster);
   if (!pods.ok()) return pods.status();
   Replacement replacement;
-  for (const Value& pod : pods->items()) {
+  for (const Value& pod : *pods) {
     if (FateOf(pod, fault, safety) == PodFate::kEvicted) replacement.pods.push_back(pod);
   }
   return replacement;
@@ -109,23 +102,29 @@ std::string SomeOf(std::vector<std::string> names) {
 }
 
 // The notes of a drain already mention each pod's emptyDir.
-void AddDataNotes(const Replacement& replacement, bool is_drain, Harm& harm) {
+void AddDataNotes(const Replacement& replacement, bool is_drain, fixtures::Cluster& cluster, Harm& harm) {
+  PodContexts contexts(cluster);
+  std::vector<std::string> pods_with_data;
+  std::set<std::string> volumes_with_data;
   std::set<std::string> volumes;
   bool has_only_memory = false;
   for (const Value& pod : replacement.pods) {
     const std::vector<std::string> own = EphemeralVolumesOf(pod);
     volumes.insert(own.begin(), own.end());
-    if (KeepsStateInPod(pod)) harm.stateful_pods.push_back(client::KeyOf(pod));
+    const std::vector<std::string> with_data = VolumesWithData(pod, contexts.Of(pod));
+    volumes_with_data.insert(with_data.begin(), with_data.end());
+    if (!with_data.empty()) pods_with_data.push_back(client::KeyOf(pod));
     has_only_memory |= IsOfStatefulSet(pod) && own.empty() && !HasPersistentVolume(pod);
   }
   if (!volumes.empty() && !is_drain)
     harm.notes.push_back("a replaced pod loses the data of its volumes " + SomeOf({volumes.begin(), volumes.end()}));
   if (has_only_memory && !is_drain)
     harm.notes.emplace_back("the StatefulSet has no volume, so a replaced pod loses its memory and its files");
-  if (!harm.stateful_pods.empty()) {
-    harm.notes.push_back("may destroy all data of " + SomeOf(harm.stateful_pods) +
-                         ", which no persistent volume holds; this needs --allow-data-loss");
-  }
+  if (pods_with_data.empty()) return;
+  harm.lost_data = "may destroy all data of " + SomeOf(pods_with_data) + " in the volumes " +
+                   SomeOf({volumes_with_data.begin(), volumes_with_data.end()});
+  harm.notes.push_back(harm.lost_data + "; this needs --allow-data-loss, unless the workload's annotation " +
+                       kScratchVolumes + " lists their names");
 }
 
 // Without the permission to list budgets, there is no note.
@@ -150,42 +149,6 @@ void AddBudgetNotes(const Replacement& replacement, fixtures::Cluster& cluster, 
 
 }  // namespace
 
-std::vector<std::string> EphemeralVolumesOf(const Value& pod) {
-  std::vector<std::string> volumes;
-  for (const Value& volume : pod["spec"]["volumes"].items()) {
-    const std::string paths = Join(WritableMountsOf(pod, volume), ", ");
-    if (IsEphemeral(volume) && !paths.empty()) volumes.push_back(volume["name"].str() + " (" + paths + ")");
-  }
-  return volumes;
-}
-
-bool HasPersistentVolume(const Value& pod) {
-  return std::ranges::any_of(pod["spec"]["volumes"].items(), [&](const Value& volume) {
-    const bool lasts = volume.Has("persistentVolumeClaim") || volume.Has("hostPath") || volume.Has("nfs");
-    return lasts && !std::ranges::all_of(WritableMountsOf(pod, volume), IsScratchPath);
-  });
-}
-
-bool MayKeepDataInPod(const Value& pod) {
-  return std::ranges::any_of(pod["spec"]["volumes"].items(), [&](const Value& volume) {
-    return IsEphemeral(volume) && !std::ranges::all_of(WritableMountsOf(pod, volume), IsScratchPath);
-  });
-}
-
-// Another persistent volume, such as one for backups, does not protect the directory of a database.
-bool KeepsStateInPod(const Value& pod) {
-  bool has_database = false;
-  bool has_state = false;
-  for (const Value& volume : pod["spec"]["volumes"].items()) {
-    const std::vector<std::string> paths = WritableMountsOf(pod, volume);
-    const bool is_of_database = std::ranges::any_of(paths, IsDatabasePath);
-    if (is_of_database && volume.Has("persistentVolumeClaim")) return false;
-    has_database |= IsEphemeral(volume) && is_of_database;
-    has_state |= IsEphemeral(volume) && std::ranges::any_of(paths, IsStatePath);
-  }
-  return has_database || ((has_state || (MayKeepDataInPod(pod) && IsOfStatefulSet(pod))) && !HasPersistentVolume(pod));
-}
-
 Result<Harm> ForeseeHarm(const PlannedBreak& fault, const Safety& safety, fixtures::Cluster& cluster) {
   Harm harm;
   if (!fault.object) return harm;
@@ -193,7 +156,7 @@ Result<Harm> ForeseeHarm(const PlannedBreak& fault, const Safety& safety, fixtur
   const auto replacement = placed.ok() ? ReplacedBy(*placed->object, safety, cluster) : placed.status();
   if (replacement.status().code() == Code::kNotFound) return harm;
   if (!replacement.ok()) return replacement.status();
-  AddDataNotes(*replacement, fault.object->on_nodes(), harm);
+  AddDataNotes(*replacement, fault.object->on_nodes(), cluster, harm);
   AddBudgetNotes(*replacement, cluster, harm);
   return harm;
 }
@@ -205,10 +168,12 @@ Status CheckDataLoss(const Experiment& experiment, fixtures::Cluster& cluster) {
     // The fault itself needs the same permissions, so it cannot do what cannot be foreseen.
     if (harm.status().code() == Code::kPermissionDenied) continue;
     if (!harm.ok()) return harm.status();
-    if (harm->stateful_pods.empty()) continue;
-    return {Code::kFailedPrecondition, fault.ToString() + " may destroy all data of " + SomeOf(harm->stateful_pods) +
-                                           ", which no persistent volume holds; if that is acceptable, add "
-                                           "--allow-data-loss, or set spec.allowDataLoss"};
+    if (harm->lost_data.empty()) continue;
+    return {Code::kFailedPrecondition,
+            fault.ToString() + " " + harm->lost_data +
+                ". If that is acceptable, add --allow-data-loss, or set spec.allowDataLoss. If they are scratch space, "
+                "list their names in the workload's annotation " +
+                kScratchVolumes};
   }
   return Status::Ok();
 }

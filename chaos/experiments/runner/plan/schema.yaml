@@ -248,7 +248,7 @@ properties:
       allowDataLoss:
         type: boolean
         description: >-
-          If true, faults may replace stateful pods whose data is only in emptyDir volumes. The flag --allow-data-loss
+          If true, faults may replace pods whose emptyDir volumes may have data. The flag --allow-data-loss
           has the same effect.
       steadyState:
         type: array

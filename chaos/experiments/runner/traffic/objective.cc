@@ -107,7 +107,7 @@ void JudgeObjective(const Objective& objective, const Measurement& measured, con
   }
 }
 
-void JudgeMeasurement(const Measurement& measured, const TrafficSpec& spec, reports::Claim& claim) {
+void JudgeMeasurement(const Measurement& measured, const TrafficSpec& spec, reports::Claim& claim, TrafficShows about) {
   if (measured.pause > kLongestGeneratorPause + Duration(1s) / spec.rate)
     claim.Doubt("the traffic pod was paused for " + RoundedText(measured.pause));
   if (measured.redirects > 0)
@@ -117,7 +117,9 @@ void JudgeMeasurement(const Measurement& measured, const TrafficSpec& spec, repo
         "with internalTrafficPolicy: Local, callers lose the Service with their node's pod, but this traffic also "
         "reached the pods of other nodes");
   }
-  if (spec.protocol == Protocol::kTcp) {
+  if (spec.protocol == Protocol::kTcp && about == TrafficShows::kEndpoints) {
+    claim.Limit("handshakes show only that the Service had an endpoint, and not that the application worked");
+  } else if (spec.protocol == Protocol::kTcp) {
     claim.Doubt(
         "the kernel or a proxy completes handshakes even if the application does not work; send requests, or run a "
         "client's command");

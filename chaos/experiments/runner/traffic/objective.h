@@ -22,7 +22,11 @@ std::string WhyMissedAlready(const Objective& objective, const Measurement& base
 void JudgeObjective(const Objective& objective, const Measurement& measured, const Measurement& baseline,
                     const std::string& unit, reports::Claim& claim);
 
+// The subject of a claim: that the application works, or only that its Service keeps an endpoint while pods go away.
+enum class TrafficShows : unsigned char { kApplication, kEndpoints };
+
 // Adds the doubts about the measurement itself.
-void JudgeMeasurement(const Measurement& measured, const TrafficSpec& spec, reports::Claim& claim);
+void JudgeMeasurement(const Measurement& measured, const TrafficSpec& spec, reports::Claim& claim,
+                      TrafficShows about = TrafficShows::kApplication);
 
 }  // namespace kp::chaos
