@@ -252,9 +252,8 @@ Status CheckModeOf(const Flags& parser, const CheckFlags& flags) {
                              .refuses = {"model", "checker", "convert"}});
   }
   if (!flags.convert.empty()) {
-    return parser.CheckMode({.name = "with --convert",
-                             .uses = {"convert", "format", "independent", "memory", "events"},
-                             .refuses = {"model", "checker"}});
+    return parser.CheckMode(
+        {.name = "with --convert", .uses = {"convert", "format", "independent", "memory", "events"}});
   }
   if (flags.model.empty() == flags.checker.empty()) {
     return {Code::kInvalidArgument, "one of --model and --checker is required; `kubeproof check --help` lists them"};

@@ -136,6 +136,8 @@ class Torture {
         static_cast<long long>(load.events()), flags_.watchers);
     campaign_.claim().Needs("acknowledged writes were found", {.count = load.acknowledged()});
     if (flags_.watchers > 0) campaign_.claim().Needs("watch events were checked", {.count = load.events()});
+    if (faults["power-cut"].begun > 0 && fixtures::CountEffects(*cluster_->faults(), FaultKind::kPowerCut) == 0)
+      campaign_.claim().Limit("the power cuts killed members, but no unsynced write was lost");
     if (flags_.watchers == 0) campaign_.claim().Limit("no watch was checked");
   }
 

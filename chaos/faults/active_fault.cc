@@ -27,8 +27,8 @@ bool ActiveFault::HadEffect() const {
 
 bool ActiveFault::HasStoppedProcesses() const {
   return std::ranges::all_of(parts_, [&](const Fault& part) {
-    const bool stops =
-        part.kind == FaultKind::kKill || part.kind == FaultKind::kCrash || part.kind == FaultKind::kPause;
+    const bool stops = part.kind == FaultKind::kKill || part.kind == FaultKind::kCrash ||
+                       part.kind == FaultKind::kPause || part.kind == FaultKind::kPowerCut;
     return stops && !port_->Running(part.process);
   });
 }

@@ -341,7 +341,8 @@ class Hunt(unittest.TestCase):
 
     def test_a_scenario_on_which_no_controller_acted_is_not_passed(self):
         flags = ["--skip-known", "--no-faults", "--rounds=1"]
-        self.assertIn("a controller acted for cronjob", self.hunt(4, "--focus=cronjob", *flags))
+        self.assertIn("a controller acted for deployment", self.hunt(4, "--focus=cronjob,deployment", *flags))
+        self.assertNotIn("a controller acted for", self.hunt(0, "--focus=cronjob", *flags))
         self.assertIn("a controller acted for attachments", self.hunt(0, "--focus=job,attachments", *flags))
 
     def test_lists_every_known_finding(self):

@@ -69,6 +69,18 @@ Trial TrialOfScenario(const std::string& name) {
   return trial;
 }
 
+std::vector<std::string> WithClockScenarios(std::vector<std::string> names) {
+  for (size_t i = 0; i < names.size(); ++i) {
+    const std::string added = Scenarios()[names[i]]["clockScenario"].str();
+    if (!added.empty() && std::ranges::count(names, added) == 0) names.push_back(added);
+  }
+  return names;
+}
+
+bool NeedsClock(const std::vector<std::string>& names) {
+  return std::ranges::any_of(names, [](const std::string& name) { return Scenarios()[name].Has("clockScenario"); });
+}
+
 std::vector<std::string> PlainScenarios(std::vector<std::string> names) {
   std::erase_if(names,
                 [](const std::string& name) { return name == kDerived || Scenarios()[name]["onlyFeatures"].AsBool(); });

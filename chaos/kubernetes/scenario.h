@@ -54,4 +54,9 @@ api::Value SpecPatch(std::string_view field, const api::Value& value);
 // Scaling to `number`, suspending and rolling out, which deserve more weight than the other fields of an object.
 std::vector<Edit> LifecycleEdits(const api::Value& manifest, int64_t number);
 
+// Whether the controller of one of these scenarios acts only by the clock.
+bool NeedsClock(const std::vector<std::string>& names);
+// Adds the scenarios that have the rounds by the clock for those.
+std::vector<std::string> WithClockScenarios(std::vector<std::string> names);
+
 }  // namespace kp::hunt

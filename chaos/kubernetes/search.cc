@@ -40,6 +40,9 @@ constexpr size_t kFieldTrialsPerRound = 64;
 constexpr size_t kCycle = std::size(kComparingRounds);
 static_assert(kCycle == kRandomEvery * std::size(kRandomRounds));
 
+// Each takes a minute. These are enough for a CronJob to be due twice.
+constexpr size_t kRealClockSteps = 3;
+
 // The simulator plays so many rounds for each derived one of real processes.
 constexpr size_t kScoutedRounds = 2;
 // Such a round mostly waits.
@@ -64,7 +67,7 @@ class Searcher {
         events_(events),
         progress_(progress),
         rounds_(options.arena, options.peer),
-        scenarios_(options.focus.empty() ? ScenarioNames() : options.focus),
+        scenarios_(options.focus.empty() ? ScenarioNames() : WithClockScenarios(options.focus)),
         generator_(options.arena.seed + (static_cast<uint64_t>(options.start.progress.rounds) << 32U), scenarios_),
         sweep_(options.arena.seed,
                {options.with_faults, !options.arena.stock.next.directory.empty(), options.arena.real_containers}),
@@ -131,6 +134,7 @@ class Searcher {
 
   RoundKind KindOfRound(uint64_t number) const {
     if (options_.arena.real_containers) return RoundKind::kEvents;
+    if (NeedsClock(options_.focus) && number % kCycle == 0) return RoundKind::kClock;
     const RoundKind other = number % kRandomEvery == 0 ? kRandomRounds[number / kRandomEvery % std::size(kRandomRounds)]
                                                        : RoundKind::kEvents;
     const RoundKind kind = options_.peer ? kComparingRounds[number % kCycle] : other;
@@ -148,12 +152,19 @@ class Searcher {
     return std::ranges::count(scenarios_, kSamples) > 0;
   }
 
+  std::vector<Trial> ClockRound() {
+    std::vector<Trial> trials = generator_.DrawFeatureRound(RoundSize() / 2, Pace::kClock);
+    if (options_.arena.simulated || !NeedsClock(options_.focus)) return trials;
+    for (Trial& trial : trials) trial.steps.resize(std::min(trial.steps.size(), kRealClockSteps));
+    return trials;
+  }
+
   // Returns no trials for a round of events.
   std::vector<Trial> SpecialRound(Arena& arena, uint64_t seed) {
     const uint64_t number = options_.independent_rounds ? seed : static_cast<uint64_t>(ScenarioRounds());
     const RoundKind kind = KindOfRound(number);
     if (kind == RoundKind::kFeatures) return generator_.DrawFeatureRound(RoundSize());
-    if (kind == RoundKind::kClock) return generator_.DrawFeatureRound(RoundSize() / 2, Pace::kClock);
+    if (kind == RoundKind::kClock) return ClockRound();
     if (kind == RoundKind::kFields) {
       if (!fields_) fields_.emplace(arena.calls(), options_.independent_rounds ? 0 : options_.arena.seed);
       const auto among_first = [this](uint64_t rounds) {

@@ -45,13 +45,11 @@ void SeedEvidence::NeedOperations(reports::Claim& claim) const {
     claim.Limit("one client cannot show a race");
     return;
   }
-  if (total_.overlapped == 0 && std::ranges::any_of(total_.effects, [](const auto& each) { return each.second > 0; })) {
-    claim.Limit("no operations overlapped, so no race could show");
+  if (total_.overlapped == 0) {
+    claim.Limit("no operations overlapped, so no race could show; raise --rate for that");
     return;
   }
-  claim.Needs("operations overlapped another", {.count = total_.overlapped,
-                                                .one = "operation overlapped another",
-                                                .why = "--rate or --duration is too low for a race"});
+  claim.Needs("operations overlapped another", {.count = total_.overlapped, .one = "operation overlapped another"});
 }
 
 void SeedEvidence::NeedFaults(reports::Claim& claim) const {

@@ -1,8 +1,8 @@
 // The evidence of `kubeproof run`, summed over its seeds.
 //
 // Operations must have succeeded, and each fault that the user named must have had an effect with at least one seed.
-// With --nemesis swarm, one effect of any fault is enough. Without --nemesis, none is needed. If no fault had an
-// effect, the operations of several clients must have overlapped.
+// With --nemesis swarm, one effect of any fault is enough. Without --nemesis, none is needed. A history without
+// overlapping operations passes with that limit.
 #pragma once
 
 #include <optional>

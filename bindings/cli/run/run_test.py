@@ -11,6 +11,7 @@ from pathlib import Path
 
 PROGRAM = sys.argv.pop(1)
 SHORT = ["--duration=1s", "--rate=300"]
+RECIPE = "watch-loses-delete-at-compaction"
 
 
 class Run(unittest.TestCase):
@@ -102,6 +103,49 @@ class Run(unittest.TestCase):
 
     def test_one_client_needs_no_overlap(self):
         self.assertIn("one client cannot show a race", self.last_line(0, "run", *SHORT, "--clients=1"))
+
+    def test_a_sequential_history_passes_with_that_limit(self):
+        self.assertIn("no race could show",
+                      self.last_line(0, "run", "--workload=register", "--nemesis=none", "--rate=100"))
+
+    def test_probes_count_only_if_the_steady_state_reads_their_result(self):
+        container = {"name": "web", "image": "kubeproof/testpod", "args": ["http"],
+                     "readinessProbe": {"httpGet": {"port": 80}, "periodSeconds": 1}}
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web", "labels": {"app": "web"}},
+               "spec": {"containers": [container]}}
+        ready, runs = "self.status.containerStatuses[0].ready", "self.status.phase == 'Running'"
+        for expect, amount, code in (ready, "200ms", 0), (ready, "2s", 1), (runs, "200ms", 4):
+            probe = {"name": "a", "object": {"apiVersion": "v1", "kind": "Pod", "name": "web"}, "expect": expect}
+            fault = {"fault": "delay", "objects": {"selector": "app=web"}, "amount": amount, "for": "30s"}
+            (self.directory / "delay.yaml").write_text(json.dumps({
+                "apiVersion": "chaos.kubeproof/v1", "kind": "Experiment", "metadata": {"name": "delay"},
+                "spec": {"objects": [pod], "steadyState": [probe], "faults": [fault]}}))
+            line = self.last_line(code, "chaos", "run", "delay.yaml")
+            self.assertEqual("shows nothing about clients" in line, code == 0, line)
+
+    def test_a_run_keeps_the_files_of_another_kind_and_the_findings_of_a_hunt(self):
+        hunt = ["hunt", "store", "--no-workloads", "--only", RECIPE]
+        broken = [*hunt, "--mutant", "store-drop-watch-event-at-compaction"]
+        self.kubeproof(1, *broken)
+        found = (self.directory / "runs/hunt/search.json").read_text()
+        self.assertIn("runs/hunt/earlier/0001-hunt-store", self.kubeproof(0, *hunt).stderr)
+        self.assertEqual((self.directory / "runs/hunt/earlier/0001-hunt-store/search.json").read_text(), found)
+        self.assertNotIn("earlier", self.kubeproof(0, *hunt).stderr)
+        self.assertIn("0002-hunt-store", self.kubeproof(0, "run", *SHORT, "--out=runs/hunt").stderr)
+        self.assertNotIn("earlier", self.kubeproof(0, "run", *SHORT, "--out=runs/hunt").stderr)
+        self.assertIn("0003-run", self.kubeproof(1, *broken, "--resume").stderr)
+        self.assertEqual(self.read("runs/hunt/search.json")["findings"], json.loads(found)["findings"])
+        self.assertIn("kubeproof run", self.read("runs/hunt/earlier/0003-run/results.json")["command"])
+
+    def test_a_conversion_warns_about_a_model(self):
+        history = Path(__file__).resolve().parents[3] / "fixtures/histories/stale-read.jsonl"
+        done = self.kubeproof(0, "check", history, "--model=register", "--convert=edn")
+        self.assertIn("--model has no effect", done.stderr)
+        self.assertIn(":invoke", done.stdout)
+
+    def test_a_power_cut_that_only_kills_the_member_has_an_effect(self):
+        self.assertRegex(self.last_line(0, "torture", "store", "--members=1", "--cycles=1", "--writers=2",
+                                        "--watchers=1", "--seed=2"), "^PASS: .*1 cycle had a fault with an effect")
 
     def test_a_fault_with_an_effect_needs_no_overlap(self):
         self.assertIn("no race could show", self.last_line(0, "run", "--nemesis=clock-skew", "--rate=20"))

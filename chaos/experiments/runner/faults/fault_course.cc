@@ -1,6 +1,7 @@
 #include "chaos/experiments/runner/faults/fault_course.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "chaos/experiments/runner/faults/rounded_text.h"
@@ -127,6 +128,24 @@ void FaultCourse::Stop() {
   next_.Stop();
   if (stage_ == Stage::kOn) return End();
   Finish();
+}
+
+void FaultCourse::CountProbesOf(const std::vector<Probe>& steady_state) {
+  if (!span_ || !hit_only_probes() || effect().empty() || work_->had_effect().value_or(true)) return;
+  counts_probes_ = std::ranges::any_of(steady_state, [&](const Probe& probe) {
+    const auto reads = [&](const char* field) { return probe.expected.text.find(field) != std::string::npos; };
+    // A workload's name begins those of its pods.
+    const std::string name = probe.object["metadata"]["name"].str();
+    return !probe.object.is_null() && probe.object["kind"].AsString() != "Node" &&
+           span_->what.find(" " + name) != std::string::npos &&
+           std::ranges::any_of(std::array{"ready", "Ready", "available", "Available", "restartCount"}, reads);
+  });
+}
+
+std::string FaultCourse::limit() const {
+  const std::string own = work_->limit();
+  if (!counts_probes_) return own;
+  return "hit only the kubelet's probes, so it shows nothing about clients" + (own.empty() ? "" : ", and " + own);
 }
 
 }  // namespace kp::chaos

@@ -43,12 +43,14 @@ class FaultCourse {
   };
   const std::optional<Span>& span() const { return span_; }
   // Whether anybody noticed; nothing where the cluster does not count that.
-  std::optional<bool> had_effect() const { return work_->had_effect(); }
+  std::optional<bool> had_effect() const { return counts_probes_ ? true : work_->had_effect(); }
+  // If the fault has hit only the kubelet's probes of pods whose readiness the steady state reads, that is its effect.
+  void CountProbesOf(const std::vector<Probe>& steady_state);
   bool hit_only_probes() const { return work_->hit_only_probes(); }
   std::string effect() const { return work_->effect(); }
   std::string problem() const;
   std::string failure() const { return work_->failure(); }
-  std::string limit() const { return work_->limit(); }
+  std::string limit() const;
   // The number of separate outages that it may have caused so far: one for each of its steps, and one at its end.
   size_t occasions() const;
 
@@ -72,6 +74,7 @@ class FaultCourse {
   runtime::Timer next_;
   Stage stage_ = Stage::kWaiting;
   bool stopped_ = false;
+  bool counts_probes_ = false;
   Time due_{};  // to begin
   Time ordered_{};
   Time ended_{};
