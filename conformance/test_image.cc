@@ -5,6 +5,7 @@
 
 #include "conformance/context.h"
 #include "conformance/guest/image_probe.h"
+#include "fixtures/cluster/own_images.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
@@ -28,6 +29,7 @@ struct Choice {
   std::string name{kBundledImage};
   std::string login;
   Value nodes;
+  bool is_named = false;
 };
 
 Choice& Chosen() {
@@ -57,16 +59,18 @@ bool IsBusybox(std::string_view image) {
 const std::string& TestImage() { return Chosen().name; }
 void UseTestImage(std::string name) { Chosen().name = std::move(name); }
 
+bool IsPreloadedImage() { return !Chosen().is_named && TestImage() == kBundledImage; }
+void AllowPullsOfTestImage() { Chosen().is_named = true; }
+
 std::string TestRepository() {
+  if (TestImage() == kBundledImage) return std::string(fixtures::kUnpullableRepository);
   const std::string& image = TestImage();
   return image.substr(0, image.find_first_of(":@", image.rfind('/') + 1));  // npos + 1 is 0
 }
 
 std::string UnusedImage(std::string_view tag) { return TestRepository() + ":" + std::string(tag); }
 
-std::string MissingImage() {
-  return TestImage() == kBundledImage ? "kubeproof/missing:v1" : UnusedImage("kubeproof-missing");
-}
+std::string MissingImage() { return UnusedImage("kubeproof-missing"); }
 
 std::string TagOf(const Value& image) {
   std::string_view name = image.AsString();

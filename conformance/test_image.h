@@ -17,7 +17,11 @@ inline constexpr std::string_view kBundledImage = "kubeproof/testpod:latest";
 const std::string& TestImage();
 // For this process and those that it makes, before a test runs.
 void UseTestImage(std::string name);
-// The test image without its tag or digest. Policies that restrict registries allow its repository.
+// Whether it is the bundled image, which nodes must have and may not pull. Naming that one with --image allows pulls.
+bool IsPreloadedImage();
+void AllowPullsOfTestImage();
+// The test image without its tag or digest, because policies that restrict registries allow its repository. In place of
+// that of a preloaded image, one that cannot be pulled.
 std::string TestRepository();
 // An image in that repository, for a container that never runs.
 std::string UnusedImage(std::string_view tag);

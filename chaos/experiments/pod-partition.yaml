@@ -21,7 +21,7 @@ spec:
           containers:
           - name: web
             image: kubeproof/testpod
-            imagePullPolicy: IfNotPresent
+            imagePullPolicy: Never
             args: [http]
             readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}
   steadyState:

@@ -51,8 +51,8 @@ bool BlamesAllKubelets(const conformance::HealthReport& health) {
 
 // Source: the errors of pkg/kubelet/images/types.go in Kubernetes.
 bool CannotPull(const std::string& trouble) {
-  constexpr std::string_view kReasons[] = {"ErrImagePull", "ImagePullBackOff", "RegistryUnavailable",
-                                           "SignatureValidationFailed"};
+  constexpr std::string_view kReasons[] = {"ErrImagePull", "ErrImageNeverPull", "ImagePullBackOff",
+                                           "RegistryUnavailable", "SignatureValidationFailed"};
   return std::ranges::any_of(kReasons,
                              [&](std::string_view reason) { return trouble.find(reason) != std::string::npos; });
 }
@@ -354,7 +354,7 @@ class RemoteHost : public BackendHost {
     conformance::UseTestImage(kFallbackImage);
     conformance::ImageProbe fallback = ProbeImage();
     if (fallback.trouble.empty()) {
-      image_remark_ = "the tests use busybox, because the nodes cannot pull " + name + ": " + bundled.trouble;
+      image_remark_ = "the tests use busybox, because the nodes do not have " + name + ": " + bundled.trouble;
       return fallback;
     }
     image_remark_ = "busybox was tried in place of the test image, and cannot run either: " + fallback.trouble;

@@ -160,7 +160,7 @@ reports::Claim RunEvidence::ClaimOf(const reports::RunRecord& run) const {
   }
   if (const std::string& fallback = conformance::CurrentPodRules().fallback; !fallback.empty()) claim.Limit(fallback);
   if (shape_.image.empty() && conformance::IsBusybox(conformance::TestImage())) {
-    claim.Limit("pods ran busybox, because the nodes cannot pull the test image");
+    claim.Limit("pods ran busybox, because the nodes do not have the test image");
   }
   for (const std::string& add_on : shape_.required_add_ons) AddAddOn(add_on, run, claim);
   if (shape_.faults || !shape_.experiment.empty()) {

@@ -70,7 +70,7 @@ bool WaitsForImage(const Value& pod) {
   for (const char* list : {"containerStatuses", "initContainerStatuses"}) {
     for (const Value& status : pod["status"][list].items()) {
       const std::string_view reason = status["state"]["waiting"]["reason"].AsString();
-      if (reason == "ErrImagePull" || reason == "ImagePullBackOff") return true;
+      if (reason == "ErrImagePull" || reason == "ImagePullBackOff" || reason == "ErrImageNeverPull") return true;
     }
   }
   return false;

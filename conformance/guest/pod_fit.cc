@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "conformance/test_image.h"
+#include "fixtures/cluster/own_images.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/api/quantity.h"
 #include "reference/base/strings.h"
@@ -152,6 +153,7 @@ Value Fitted(Value container, const Value& spec, const FitOptions& options) {
     // The default for the tag "latest" is Always, and a failing pull makes a preloaded image unusable while it lasts.
     container = WithMissingMembers(container.With("image", TestImage()), Obj({{"imagePullPolicy", "IfNotPresent"}}));
   }
+  container = WithoutPull(container, options);
   if (!options.left_alone.Has(PodAspect::kSecurity)) {
     container = WithUnlessNull(container, "securityContext", ContainerSecurityContext(container, spec, options));
   }
@@ -193,11 +195,23 @@ Value WithMetadata(Value pod, const FitOptions& options) {
 
 }  // namespace
 
+Value WithoutPull(const Value& container, const FitOptions& options) {
+  if (!IsPreloadedImage() || !fixtures::IsOwnImage(container["image"].AsString())) return container;
+  if (options.forces_pulls) return container.With("image", UnusedImage("latest"));
+  // Tests of validation send other policies, which no node gets.
+  const Value& policy = container["imagePullPolicy"];
+  const bool pulls =
+      policy.is_null() || policy == Value("Always") || (policy == Value("IfNotPresent") && !options.has_image);
+  return pulls ? container.With("imagePullPolicy", "Never") : container;
+}
+
 Value FitPod(const Value& pod, const FitOptions& options) {
   const Value& own = pod["spec"];
   if (own["containers"].items().empty()) return pod;
   Value spec = WithScheduling(own, options);
+  if (IsPreloadedImage() && own.Has("volumes")) spec = spec.With("volumes", fixtures::WithoutOwnPulls(own["volumes"]));
   FitOptions of_containers = options;
+  of_containers.has_image = own.Has("nodeName") && pod["metadata"]["annotations"].Has(kHasImage);
   // The nodes that tests register have no disk.
   if (IsForOwnNodes(own, options)) of_containers.left_alone.Add(PodAspect::kEphemeralStorage);
   for (const char* list : kContainerLists) {

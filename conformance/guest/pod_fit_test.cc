@@ -37,10 +37,13 @@ TEST(FitPod, ReplacesOnlyAnImageOfOneLetter) {
 }
 
 TEST(FitPod, DoesNotMakeANodePullTheTestImage) {
-  const Value pod = PodWithFields("", "initContainers: [{image: i}, {image: i, imagePullPolicy: Never}]");
+  const Value pod =
+      PodWithFields("", "initContainers: [{image: i}, {image: docker.io/kubeproof/testpod, imagePullPolicy: Always}]");
   const Value containers = FitPod(pod, {})["spec"]["initContainers"];
-  EXPECT_EQ(containers[0]["imagePullPolicy"], Value("IfNotPresent"));
+  EXPECT_EQ(containers[0]["imagePullPolicy"], Value("Never"));
   EXPECT_EQ(containers[1]["imagePullPolicy"], Value("Never"));
+  const Value forced = FitPod(pod, {.forces_pulls = true})["spec"]["initContainers"];
+  EXPECT_EQ(forced[1]["image"], Value("kubeproof.invalid/kubeproof/testpod/none:latest"));
 }
 
 TEST(FitPod, AddsOnlyThePatchForAspectsThatAreOmitted) {

@@ -7,6 +7,7 @@
 #include "conformance/guest/probe_site.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/test_image.h"
+#include "fixtures/cluster/own_images.h"
 #include "reference/api/selectors/node_selector.h"
 #include "reference/api/selectors/toleration.h"
 #include "reference/base/strings.h"
@@ -94,8 +95,11 @@ void UsePodRules(PodRules rules) { MutableRules() = std::move(rules); }
 
 FitOptions CurrentFitOptions() {
   const PodRules& rules = CurrentPodRules();
-  return {
-      .patch = rules.patch, .defaulted = rules.defaulted, .injected = rules.sidecars.names, .omitted = rules.omitted};
+  return {.patch = rules.patch,
+          .defaulted = rules.defaulted,
+          .injected = rules.sidecars.names,
+          .omitted = rules.omitted,
+          .forces_pulls = rules.forces_pulls};
 }
 
 Value FitProbePod(const Value& pod) { return CurrentPodRules().enabled ? FitPod(pod, CurrentFitOptions()) : pod; }
@@ -141,6 +145,10 @@ Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const 
   const Value pod = SamplePod();
   const api::ApiResult<Value> made = TrySample(cluster, site->ns, namespace_labels, pod);
   if (made.ok()) MutableRules().sidecars = SidecarsIn(pod, *made);
+  const auto pulls = [](const api::ApiResult<Value>& tried) {
+    return tried.ok() && !fixtures::PulledOwnImage((*tried)["spec"]).empty();
+  };
+  MutableRules().forces_pulls = IsPreloadedImage() && (pulls(first) || pulls(made));
   MutableRules().enforces_restricted =
       ViolatesPodSecurity(DryRunPod(cluster, site->ns, pod.Without({"spec", "securityContext"})));
   const bool blames_patch = !made.ok() && !CurrentPodRules().patch.is_null();

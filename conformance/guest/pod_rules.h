@@ -18,6 +18,7 @@ struct PodRules {
   Sidecars sidecars = {};
   std::set<std::string> defaulted = {};  // see FitOptions
   bool enforces_restricted = false;      // new namespaces reject a pod without a security context
+  bool forces_pulls = false;             // see FitOptions
   PodAspects omitted = {};               // see FitOptions
   std::string fallback = {};             // says what is omitted, and why
 };

@@ -125,7 +125,7 @@ Value PodWrites::MergePatch(const ObjectRef& ref, PatchType type, const Value& p
     const auto fit = [&](const Value& container) {
       const auto is_same = [&](const Value& other) { return other["name"] == container["name"]; };
       const bool is_new = !container.Has("$patch") && std::ranges::none_of(existing.items(), is_same);
-      return is_new ? FitContainer(container, OptionsFor(ref.ns)) : container;
+      return is_new ? FitContainer(container, OptionsFor(ref.ns)) : WithoutPull(container, OptionsFor(ref.ns));
     };
     fitted = WithValueAt(fitted, path, WithEachItem(containers, fit));
   }

@@ -89,7 +89,10 @@ std::vector<std::unique_ptr<BackendHost>> MakeHosts(const ConformOptions& option
 
 // For this process and its workers.
 Status ChooseImage(const ClusterShape& shape) {
-  if (!shape.image.empty()) conformance::UseTestImage(shape.image);
+  if (!shape.image.empty()) {
+    conformance::UseTestImage(shape.image);
+    conformance::AllowPullsOfTestImage();
+  }
   const auto image = containers::ParseImageReference(conformance::TestImage());
   if (!image.ok()) return {Code::kInvalidArgument, "--image " + Quote(shape.image) + ": " + image.status().message()};
   if (shape.docker_config.empty()) return Status::Ok();

@@ -4,6 +4,7 @@
 Arguments after `--up` are flags of `kubeproof up`, such as `--kubernetes 1.34.3`. The case WholeRole runs most of the
 catalogue twice, and is part only of `./kubeproof test --all`."""
 
+import contextlib
 import functools
 import itertools
 import json
@@ -14,6 +15,8 @@ import sys
 import tempfile
 import unittest
 import urllib.error
+import urllib.request
+from concurrent.futures import ThreadPoolExecutor
 
 import yaml
 
@@ -27,6 +30,9 @@ from test_front import Front, creates, refusal  # noqa: E402
 PROGRAM = ""
 UP_FLAGS = []
 SHARDS = 6
+HAS_IMAGE = "kubeproof.test/node-has-the-image"
+# Reserved domains, loopback, and a name that is invalid because of its capital letters.
+NO_REGISTRY = re.compile(r"[\w.-]+\.(invalid|test)/|127\.0\.0\.1:|Kubeproof/")
 PLAIN = "api/object/create-answers-201"
 WITH_POD = "pods/status/of-a-running-pod"
 WITH_WORKLOAD = "apps/replicaset/replaces-a-deleted-pod"
@@ -85,6 +91,33 @@ class Survey(unittest.TestCase):
     def create(self, collection, body):
         self.api.call(collection, body)
         self.addCleanup(self.api.call, f"{collection}/{body['metadata']['name']}", method="DELETE")
+
+    @contextlib.contextmanager
+    def pulled_images(self):
+        """Collects the images that the cluster's own nodes may pull from a registry that can exist."""
+        def read():
+            for line in watch:
+                pod = json.loads(line)["object"]
+                if pod["metadata"].get("name") == last:
+                    return
+                spec = pod["spec"]
+                if spec.get("nodeName") not in nodes or HAS_IMAGE in pod["metadata"].get("annotations", {}):
+                    continue
+                pulled.update(each["image"] for kind in ("initContainers", "containers", "ephemeralContainers")
+                              for each in spec.get(kind, [])
+                              if each["imagePullPolicy"] != "Never" and not NO_REGISTRY.match(each["image"]))
+        pulled, last = set(), "last-" + os.urandom(4).hex()
+        nodes = {node["metadata"]["name"] for node in self.api.call("/api/v1/nodes")["items"]}
+        since = self.api.call("/api/v1/pods")["metadata"]["resourceVersion"]
+        url = f"{self.api.server}/api/v1/pods?watch=1&timeoutSeconds=7200&resourceVersion={since}"
+        with urllib.request.urlopen(url, context=self.api.context) as watch, ThreadPoolExecutor(1) as thread:
+            reading = thread.submit(read)
+            try:
+                yield pulled
+            finally:
+                self.create("/api/v1/namespaces/default/pods", {"metadata": {"name": last}, "spec": {
+                    "schedulerName": "none", "containers": [{"name": "a", "image": "a"}]}})
+                reading.result()
 
     def behind(self, judge):
         """A kubeconfig for the cluster behind a proxy that may answer or change requests."""
@@ -303,6 +336,19 @@ class Findings(Survey):
         self.assertEqual("inconclusive", results[WITH_POD]["outcome"])
         self.assertRegex(printed, r"NO VERDICT: .*1 test did not pass, and kubeproof cannot judge Kubernetes 1.25")
 
+    def test_no_node_pulls_an_image_that_was_not_named(self):
+        def forcing_pulls(method, path, _headers, body):
+            if method != "POST" or not path.partition("?")[0].endswith("/pods"):
+                return None
+            return re.sub(rb'"imagePullPolicy":"\w+"', b'"imagePullPolicy":"Always"', body)
+        with self.pulled_images() as pulled:
+            self.check(self.cluster.kubeconfig, "--focus=pods/image/")
+            self.check(self.behind(forcing_pulls), "--id", WITH_POD)
+        self.assertEqual(pulled, set())
+        with self.pulled_images() as pulled:
+            self.check(self.cluster.kubeconfig, "--id", WITH_POD, "--image=kubeproof/testpod:latest")
+        self.assertEqual(pulled, {"kubeproof/testpod:latest"})
+
     def test_busybox_replaces_the_bundled_image_only_if_no_image_was_named(self):
         def judge(method, path, _headers, body):
             if not creates("pods", method, path):
@@ -315,7 +361,7 @@ class Findings(Survey):
 
         kubeconfig = self.behind(judge)
         results, printed = self.check(kubeconfig, "--id", WITH_POD)
-        self.assertRegex(printed, r"the tests use busybox, because the nodes cannot pull kubeproof/testpod:latest: Err")
+        self.assertRegex(printed, r"the tests use busybox, because the nodes do not have kubeproof/testpod:latest: Err")
         self.assertRegex(printed, "PASS: .*pods ran busybox")
         self.assertIn("--image busybox", json.dumps(results[WITH_POD]))
         _, printed = self.check(kubeconfig, "--id", WITH_POD, "--image=kubeproof/testpod:latest", code=4)
@@ -366,7 +412,9 @@ class Role(Survey):
 
 class WholeRole(Survey):
     def check_shard(self, number):
-        results, _ = self.assertSameVerdicts(f"whole-{number}", "--skip=services/", f"--shard={number}/{SHARDS}")
+        with self.pulled_images() as pulled:
+            results, _ = self.assertSameVerdicts(f"whole-{number}", "--skip=services/", f"--shard={number}/{SHARDS}")
+        self.assertEqual(pulled, set())
         self.assertGreater(sum(each["outcome"] == "pass" for each in results.values()), 700 / SHARDS)
 
 

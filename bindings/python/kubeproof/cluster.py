@@ -56,6 +56,7 @@ class Cluster(Deploying):
         self._kubeconfig = kubeconfig
         self._endpoints = list(endpoints)
         self._seed = seed
+        self._named_image = image
         self._image = image or "kubeproof/testpod:latest"
         self._on_close = on_close
         self._store: Optional[Store] = None

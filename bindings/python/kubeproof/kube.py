@@ -13,6 +13,7 @@ import _kubeproof
 from .errors import ApiError, Forbidden, NotFound, TimedOut, Unreachable
 from .manifest_files import Manifest, manifests
 from .objects import Object, Objects, selector_text
+from .own_images import own_containers, pod_specs
 from .paging import read_pages
 from .resources import Resource, Resources
 from .simulated import describe_unmodeled
@@ -229,6 +230,9 @@ class Kube:
         given = {key: value for key, value in (query or {}).items() if value not in (None, "")}
         target = path + ("?" + urlencode(given) if given else "")
         text = "" if body is None else json.dumps(body)
+        is_of_secrets = "/secrets" in path and path.startswith("/api/v1/")
+        if is_of_secrets and isinstance(body, dict):
+            _kubeproof.hide_secrets({**json.loads(text), "kind": "Secret"}, [])
         pending = self._kube.request(method, target, content_type if text else "", "application/json", text)
         if "/proxy" in path:
             self._cluster._note_proxy_use()
@@ -240,6 +244,8 @@ class Kube:
         if code >= 400:
             status = parsed if isinstance(parsed, dict) else {"message": str(parsed)}
             raise ApiError.of(code, status)
+        if is_of_secrets and isinstance(parsed, dict) and parsed.get("kind") == "Secret":
+            _kubeproof.hide_secrets(parsed, [])
         self._cluster._note_write(method, path)
         return parsed
 
@@ -258,6 +264,8 @@ class Kube:
             while definitions and not is_definition:
                 self._await_served(definitions.pop())
             resource = self._resources.of(item.get("apiVersion", ""), item.get("kind", ""))
+            if self._cluster.backend == "remote":
+                item = self._without_own_pulls(item)
             with _explaining_strictness():
                 done = self._note(act(resource, item.namespace or self.namespace, item))
             if is_definition:
@@ -267,6 +275,30 @@ class Kube:
         if done is None:
             raise ValueError("the manifest has no object")
         return done
+
+    def _without_own_pulls(self, item: Object) -> Object:
+        named = self._cluster._named_image
+        item = Object(json.loads(json.dumps(item)))
+        for spec in pod_specs(item):
+            containers = own_containers(spec, named)
+            for container in containers:
+                container["imagePullPolicy"] = "Never"
+            if containers and self._forces_pulls(item.namespace or self.namespace, spec):
+                raise ValueError(f"admission makes the nodes pull {containers[0]['image']} from a public registry, where "
+                                 "it is not ours; push it to your own with `kubeproof image push`, and use that name")
+        return item
+
+    def _forces_pulls(self, namespace: str, spec: dict[str, Any]) -> bool:
+        """Tries the pod without its mounts, which may belong to the claim templates of a StatefulSet."""
+        bare = {kind: [{key: value for key, value in each.items() if key != "volumeMounts"} for each in spec[kind]]
+                for kind in ("initContainers", "containers") if spec.get(kind)}
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"generateName": "kubeproof-"}, "spec": {**spec, **bare}}
+        try:
+            tried = self.request("POST", f"/api/v1/namespaces/{namespace}/pods", pod, query={"dryRun": "All"})
+        except ApiError:
+            return False
+        return any(each["imagePullPolicy"] != "Never"
+                   for each in own_containers(tried["spec"], self._cluster._named_image))
 
     def _note(self, answer: Any) -> Object:
         written = Object(answer)

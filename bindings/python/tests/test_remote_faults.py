@@ -64,3 +64,11 @@ def test_an_experiment_works_through_the_runner(remote):
     experiment = kp.Experiment("stays-schedulable", settle=0).fault("cordon", "node/node-1", lasting=60)
     result = experiment.probe("node-1 takes pods", "node/node-1", expect="!has(self.spec.unschedulable)").run(remote)
     assert result.outcome == "fail" and "node-1 takes pods" in result.message and not is_cordoned(remote)
+
+
+def test_no_node_may_pull_the_test_image(remote):
+    container = {"name": "c", "image": remote.image}
+    pod = remote.create({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "unpulled"},
+                         "spec": {"containers": [container, {"name": "d", "image": "example.test/d"}]}})
+    assert [each["imagePullPolicy"] for each in pod["spec"]["containers"]] == ["Never", "Always"]
+    assert container == {"name": "c", "image": remote.image}

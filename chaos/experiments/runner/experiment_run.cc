@@ -125,7 +125,8 @@ class Runner {
     }
     for (const api::Value& object : experiment_.objects) {
       if (is_stopped_) return {Code::kAborted, "stopped"};
-      if (Status applied = world_.Apply(object); !applied.ok()) return applied;
+      const auto safe = ObjectToCreate(object, cluster_);
+      if (Status applied = safe.ok() ? world_.Apply(*safe) : safe.status(); !applied.ok()) return applied;
     }
     programs_.resize(experiment_.programs.size());
     if (Status started = StartPrograms(); !started.ok()) return started;
@@ -409,6 +410,9 @@ class Runner {
     if (!gap_.empty()) Doubt(gap_);
     const bool was_paused_later = pauses_ && pauses_->total() > paused_;
     const Pauses pauses{paused_, was_paused_later && result_.recovery > experiment_.recover_within};
+    for (const auto& course : courses_) {
+      if (!options_.is_judged_later && experiment_.traffic.empty()) course->CountProbesOf(experiment_.steady_state);
+    }
     const Evidence of_faults = options_.disruption == nullptr ? EvidenceOfFaults(courses_) : Evidence();
     const auto record = [this](const Evidence& evidence) {
       for (const std::string& note : evidence.notes) Say(note);

@@ -1,7 +1,10 @@
 #include "chaos/experiments/runner/own_objects.h"
 
+#include <algorithm>
+
 #include "chaos/experiments/runner/cluster/awaited_call.h"
 #include "chaos/operators/world.h"
+#include "fixtures/cluster/own_images.h"
 #include "reference/client/resources.h"
 
 namespace kp::chaos {
@@ -30,6 +33,33 @@ std::vector<Value> PodsOfObjects(const Experiment& experiment, fixtures::Cluster
 }
 
 }  // namespace
+
+Result<Value> ObjectToCreate(const Value& object, fixtures::Cluster& cluster) {
+  if (cluster.backend() != fixtures::Backend::kRemote) return object;
+  const Value safe = fixtures::WithoutOwnPulls(object);
+  Value pod = safe;
+  for (const char* key : {"jobTemplate", "template"}) pod = pod["spec"].Has(key) ? pod["spec"][key] : pod;
+  const auto is_own = [](const Value& container) { return fixtures::IsOwnImage(container["image"].AsString()); };
+  if (std::ranges::none_of(pod["spec"]["containers"].items(), is_own) &&
+      std::ranges::none_of(pod["spec"]["initContainers"].items(), is_own)) {
+    return safe;
+  }
+  // The volumes of a StatefulSet's claim templates are missing.
+  Value spec = pod["spec"];
+  for (const Value& claim : object["spec"]["volumeClaimTemplates"].items())
+    spec = spec.With("volumes", spec["volumes"].Append(api::Obj({{"name", claim["metadata"]["name"]}})));
+  const Value metadata = api::Obj({{"generateName", "kubeproof-"}, {"labels", pod["metadata"]["labels"]}});
+  const auto tried = AwaitCall(cluster, [&](client::ObjectDone done) {
+    cluster.client().Create({client::kPods, std::string(object["metadata"]["namespace"].AsString("default")), "", ""},
+                            api::Obj({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", metadata}, {"spec", spec}}),
+                            {.dry_run = true}, std::move(done));
+  });
+  const std::string pulled = tried.ok() ? fixtures::PulledOwnImage((*tried)["spec"]) : "";
+  if (pulled.empty()) return safe;
+  return Status(Code::kFailedPrecondition, "admission makes the nodes pull " + pulled +
+                                               " from a public registry, where it is not ours; push it to your own "
+                                               "with `kubeproof image push`, and name that image in the experiment");
+}
 
 std::string WhyPodsWait(const Experiment& experiment, fixtures::Cluster& cluster) {
   for (const Value& pod : PodsOfObjects(experiment, cluster)) {

@@ -8,6 +8,10 @@
 
 namespace kp::chaos {
 
+// Returns the object as it is created. On a user's cluster, nodes may not pull an image named kubeproof/..., so it is
+// an error if admission would make them.
+Result<api::Value> ObjectToCreate(const api::Value& object, fixtures::Cluster& cluster);
+
 // Returns "; pod web-x7k2p: ErrImagePull: ..." for the first of the pods that cannot start, or an empty string. Pumps.
 std::string WhyPodsWait(const Experiment& experiment, fixtures::Cluster& cluster);
 

@@ -1,7 +1,6 @@
 // MutatingAdmissionPolicies: changes that expressions make to what clients write.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
-#include "conformance/behaviours/pods/pull_policy.h"
 
 namespace kp::conformance {
 
@@ -58,10 +57,9 @@ void AwaitData(Context& t, const Value& config_map, const Value& wanted) {
 BEHAVIOUR("api/policy/changes-objects") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kMetadata);
-  NeedOwnPullPolicy(t);
   const Value apply = Applies(
       "Object{metadata: Object.metadata{labels: {'app': variables.app}},"
-      " spec: Object.spec{containers: [Object.spec.containers{name: 'c', imagePullPolicy: 'Never'}]}}");
+      " spec: Object.spec{containers: [Object.spec.containers{name: 'c', workingDir: '/changed'}]}}");
   const Value variables = Arr({Obj({{"name", "app"}, {"expression", "object.metadata.name + '-app'"}})});
   PutIntoEffect(t, SpecFor(t, "pods", Arr({apply})).With("variables", variables));
   Value pod;
@@ -71,7 +69,7 @@ BEHAVIOUR("api/policy/changes-objects") {
     return pod["metadata"]["labels"].Has("app");
   });
   t.ExpectEq(pod["metadata"]["labels"], Obj({{"own", "yes"}, {"app", "a-app"}}), "labels");
-  t.ExpectEq(pod["spec"]["containers"][0]["imagePullPolicy"], "Never", "a field of an item");
+  t.ExpectEq(pod["spec"]["containers"][0]["workingDir"], "/changed", "a field of an item");
   t.Expect(pod["spec"]["containers"].size() == 1 && !pod["spec"]["containers"][0]["image"].empty(),
            "the rest of the container stays");
   t.Step("a Deployment");

@@ -53,7 +53,7 @@ BEHAVIOUR("api/webhook/changes-objects-in-turn") {
 }
 
 BEHAVIOUR("api/webhook/changed-objects-get-defaults") {
-  const Value plain = Obj({{"name", "added"}, {"image", TestImage()}});
+  const Value plain = Obj({{"name", "added"}, {"image", UnusedImage("latest")}});
   const Value container = CurrentPodRules().enabled ? FitContainer(plain, CurrentFitOptions()) : plain;
   const OwnWebhook webhook(t, [container](const Value& question) {
     return Change(question, Arr({Obj({{"op", "add"}, {"path", "/spec/initContainers"}, {"value", Arr({container})}})}));

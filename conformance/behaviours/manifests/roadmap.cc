@@ -2,6 +2,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
 #include "conformance/behaviours/pods/pods.h"
+#include "conformance/test_image.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/schema.h"
 
@@ -56,6 +57,16 @@ std::string InNamespace(Context& t, std::string_view text) {
   return out;
 }
 
+// The manifests name other people's images, which no node may pull.
+std::string WithoutPulls(std::string text) {
+  constexpr std::string_view kField = "image: ";
+  for (size_t at = text.find(kField); at != std::string::npos; at = text.find(kField, at + 1)) {
+    const size_t start = at + kField.size();
+    text.replace(start, std::min(text.find('\n', start), text.size()) - start, UnusedImage("v1"));
+  }
+  return text;
+}
+
 void Remove(Context& t, const client::Resource& resource, const Value& object) {
   const std::string name = NameOf(object);
   // Otherwise the controller could create them after the Service is gone, when a later manifest needs the name.
@@ -84,7 +95,7 @@ BEHAVIOUR("manifests/roadmap/mistakes-are-named-and-nothing-is-stored") {
     const std::string target = PathTo(t, ResourceOf(row.api_version, row.kind)) + "?fieldValidation=Strict";
     t.Step(row.name);
     const auto answer = t.Raw("POST", target, "application/yaml", "application/json",
-                              InNamespace(t, Text(t, "as-written/" + row.name + ".yaml")));
+                              WithoutPulls(InNamespace(t, Text(t, "as-written/" + row.name + ".yaml"))));
     t.Expect(answer.ok(), "a response to " + row.name);
     if (row.error.empty()) {
       t.Expect(answer->status == 201, row.name + " is accepted, not: " + answer->body);

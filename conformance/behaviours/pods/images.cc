@@ -23,14 +23,6 @@ std::string QualifiedImage() {
   return has_registry ? image : "docker.io/" + image;
 }
 
-// A pod with this policy, on a node that has run its image already. `image` is a name of the test image.
-void CreateWhereTheImageIs(Context& t, const std::string& policy, const std::string& image) {
-  const Value container = Container("c").With("image", image);
-  t.MustCreate(kPods, PodOf("first", {container}));
-  const Value node = AwaitReadyPod(t, "first")["spec"]["nodeName"];
-  t.MustCreate(kPods, PodOf("p", {container.With("imagePullPolicy", policy)}).With({"spec", "nodeName"}, node));
-}
-
 // Another name of the test image: nodes need no second one.
 std::string OtherImage(Context& t) {
   const std::string& image = TestImage();
@@ -74,7 +66,7 @@ BEHAVIOUR("pods/image/status-says-why-it-is-missing") {
 BEHAVIOUR("pods/image/present-is-not-pulled") {
   NeedOwnPullPolicy(t);
   t.KeepContainersAlive();
-  CreateWhereTheImageIs(t, "IfNotPresent", TestImage());
+  t.MustCreate(kPods, WhereTheImageIs(t, Pod("p")));
   const Value pod = AwaitReadyPod(t, "p");
   AwaitEvent(t, pod, "Started");  // the last of them
   t.ExpectEq(EventsAbout(t, pod, "Pulling").size(), size_t{0}, "events of reason Pulling");
@@ -82,9 +74,12 @@ BEHAVIOUR("pods/image/present-is-not-pulled") {
 
 BEHAVIOUR("pods/image/always-is-pulled-again") {
   t.KeepContainersAlive();
+  if (IsPreloadedImage() && HasStockApiserver(t))
+    t.NotApplicable("the node would ask a public registry for " + TestImage() + "; name your own with --image");
   // While a kubelet tries to pull a preloaded image, all pods that spell its name in the same way must pull it too.
   // Source: MustAttemptImagePull in pkg/kubelet/images/pullmanager.
-  CreateWhereTheImageIs(t, "Always", QualifiedImage());
+  const Value container = Container("c").With("image", QualifiedImage()).With("imagePullPolicy", "Always");
+  t.MustCreate(kPods, WhereTheImageIs(t, PodOf("p", {container})));
   // Whether it succeeds is not asked: the image may have come to its node in another way.
   AwaitEvent(t, t.MustGet(kPods, "p"), "Pulling");
 }

@@ -5,6 +5,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/pods/pods.h"
+#include "conformance/behaviours/pods/pull_policy.h"
 #include "conformance/test_image.h"
 #include "fixtures/faults/fault_port.h"
 
@@ -351,7 +352,7 @@ BEHAVIOUR("pods/image/that-cannot-be-pulled") {
 
 BEHAVIOUR("pods/image/a-good-one-mends-it") {
   t.KeepContainersAlive();
-  t.MustCreate(kPods, PodOf("p", {Container("c").With("image", MissingImage())}));
+  t.MustCreate(kPods, WhereTheImageIs(t, PodOf("p", {Container("c").With("image", MissingImage())})));
   t.EventuallyObject(kPods, "p", "it waits for its image", [](const Value& p) {
     return StatusOf(p, "c")["state"]["waiting"]["reason"].AsString() == "ImagePullBackOff";
   });
@@ -366,7 +367,9 @@ BEHAVIOUR("pods/image/a-good-one-mends-it") {
 BEHAVIOUR("pods/image/trouble-delays-no-restart") {
   t.KeepContainersAlive();
   t.Once([&] {
-    t.MustCreate(kPods, PodOf("p", {Container("c", {"exit", "1", "--after=2s"}).With("image", MissingImage())}));
+    t.MustCreate(
+        kPods,
+        WhereTheImageIs(t, PodOf("p", {Container("c", {"exit", "1", "--after=2s"}).With("image", MissingImage())})));
     t.EventuallyObject(kPods, "p", "it waits for its image", [](const Value& p) {
       return StatusOf(p, "c")["state"]["waiting"]["reason"].AsString() == "ImagePullBackOff";
     });

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "conformance/behaviours/objects.h"
+#include "conformance/behaviours/pods/pods.h"
+#include "conformance/guest/pod_fit.h"
 
 namespace kp::conformance {
 
@@ -14,6 +16,13 @@ inline bool AlwaysPullsImages(Context& t) {
 
 inline void NeedOwnPullPolicy(Context& t) {
   if (AlwaysPullsImages(t)) t.NotApplicable("the admission plugin AlwaysPullImages, or a policy like it, is enabled");
+}
+
+// The pod, on a node that has run the test image, where it may keep a pull policy that would otherwise pull that image.
+inline Value WhereTheImageIs(Context& t, const Value& pod) {
+  t.MustCreate(client::kPods, Pod("first"));
+  return pod.With({"spec", "nodeName"}, AwaitReadyPod(t, "first")["spec"]["nodeName"])
+      .With({"metadata", "annotations", kHasImage}, "true");
 }
 
 }  // namespace kp::conformance

@@ -20,7 +20,9 @@ std::string ConfigsFor(const std::vector<std::string>& logins, const std::string
 }
 
 // Tests use such names for images that must be missing, and anybody could publish them on the default registry.
-bool IsOwnName(const std::string& image) { return image.starts_with("kubeproof/"); }
+bool IsOwnName(const std::string& image) {
+  return image.starts_with("kubeproof/") || image.starts_with("kubeproof.invalid/");
+}
 
 }  // namespace
 
