@@ -33,7 +33,7 @@ DECLARED = re.compile(r"(?:struct|class|enum class|enum|union)\s+(\w+)|.*?(\w+)\
 PLAIN_ENUM = re.compile(r"^enum (?!class)[^{;]*\{([^}]*)\}", re.M)
 ALIAS = re.compile(r"(?:using|namespace)\s+(?:[\w:]+::)?(\w+)\s*[=;]")
 TELLS_HEADERS = re.compile(r"^#(define|if).*?^#include", re.M | re.S)
-BUILD_MACRO = re.compile(r"\bKP_(PROGRAM|SUPERVISOR|TESTPOD|VERSION)\b")
+BUILD_MACRO = re.compile(r"\bKP_(PROGRAM|ROUTING|SUPERVISOR|TESTPOD|VERSION)\b")
 CATCHES = re.compile(r"\} catch \(")
 QUALIFIED = re.compile(r"(?:\.|->|::~?)\s*([A-Za-z_]\w*)")
 SUITE = re.compile(r"^(?:\w*TEST\w*|RC_\w+)\(\s*(\w+),\s*(\w+)", re.M)

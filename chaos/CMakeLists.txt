@@ -52,6 +52,9 @@ kp_script_test(agent/containerd agent/containerd_test.py COST 60)
 # the resulting timeouts as outages.
 kp_script_test(chaos/kubeadm kubeadm/kubeadm_test.py CASES ALONE PEERS TIMEOUT 10800)
 kp_script_test(chaos/workloads kubeadm/bundled_test.py CASES ALONE PEERS TIMEOUT 3600)
+if(KP_SHIPPED AND KP_X86_64)
+  kp_script_test(chaos/cgroup-v2 systemd/privileged_container.py BUSY PEERS TIMEOUT 2400)
+endif()
 # Faults on real processes; the simulated ones are tested beside the code.
 kp_test(run BUSY COMMAND kubeproof run --backend process --workload cas-register --clients 5 --rate 200 --time 3s
                          --nemesis kill:leader:every=1500ms:for=500ms --output run-on-processes)

@@ -35,10 +35,12 @@ kp_script_test(bindings/python/pyright tests/check_types.py PEERS ARGUMENTS ${CM
 
 if(KP_MUTANTS)
   kp_test(bindings/python TIMEOUT 1500 COST 220 CHECKOUT COMMAND kubeproof python -m pytest -q ${package})
-  # The socket passes the same tests as the extension module: those of the transport always, and all in the second tier.
+  # The socket passes the same tests as the extension module: those of the transport always, and all with the wheel.
   set(of_transport session turn history concurrency)
   list(TRANSFORM of_transport REPLACE "(.+)" "${package}/tests/test_\\1.py")
   kp_test(bindings/python/socket CHECKOUT COMMAND kubeproof python -m pytest -q ${of_transport})
-  kp_test(bindings/python/socket/all CHECKOUT PEERS TIMEOUT 1500 COMMAND kubeproof python -m pytest -q ${package})
-  set_tests_properties(bindings/python/socket bindings/python/socket/all PROPERTIES ENVIRONMENT KUBEPROOF_TRANSPORT=socket)
+  set_tests_properties(bindings/python/socket PROPERTIES ENVIRONMENT KUBEPROOF_TRANSPORT=socket)
+  if(KP_SHIPPED)
+    kp_script_test(shipped/wheel tests/shipped_wheel.py CASES PEERS TIMEOUT 3000 ARGUMENTS ${KP_PROGRAM})
+  endif()
 endif()

@@ -43,7 +43,7 @@ FAULTS: list[tuple[dict[str, Any], str]] = [
 
 def libraries(program: str) -> list[str]:
     """What the program needs to run elsewhere."""
-    lines = subprocess.run(["ldd", program], capture_output=True, text=True, check=True).stdout.splitlines()
+    lines = subprocess.run(["ldd", program], capture_output=True, text=True, check=False).stdout.splitlines()
     return [word for line in lines for word in line.split() if word.startswith("/")]
 
 

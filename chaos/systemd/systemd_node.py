@@ -83,19 +83,24 @@ def pod_specs(kubeproof: Path) -> dict[str, Any]:
     return specs
 
 
-def make_root(root: Path, kubeproof: Path, kubelet: Path) -> None:
+def install_programs(root: Path, programs: list[Path]) -> None:
+    """Makes a root file system with these programs, their libraries, and the commands of busybox."""
     for directory in ("dev", "proc", "sys", "run", "tmp", "var/log", "usr/bin"):
         (root / directory).mkdir(parents=True)
     (root / "bin").symlink_to("usr/bin")
-    for program in (*(Path(str(shutil.which(name))) for name in PROGRAMS), kubelet, HERE / "checks"):
+    for program in programs:
         install(program, root / "bin" / program.name)
         listed = subprocess.run(["ldd", program], capture_output=True, text=True, check=False).stdout
         for library in re.findall(r"(/\S+) \(0x", listed):
             install(library, root / library[1:])
-    install(kubeproof, root / "test/kubeproof")
     for applet in output_of("busybox", "--list").split():
         if not (root / "bin" / applet).exists():
             (root / "bin" / applet).symlink_to("busybox")
+
+
+def make_root(root: Path, kubeproof: Path, kubelet: Path) -> None:
+    install_programs(root, [*(Path(str(shutil.which(name))) for name in PROGRAMS), kubelet, HERE / "checks"])
+    install(kubeproof, root / "test/kubeproof")
     pods = {f"etc/pods/{name}.json": json.dumps({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name},
                                                  "spec": spec}) for name, spec in pod_specs(kubeproof).items()}
     for path, text in (FILES | pods | {"pause": "#!/bin/sh\nexec sleep 10000\n"}).items():
@@ -114,12 +119,13 @@ def fetch_kernel(directory: Path) -> Path:
     return directory / "kernel"
 
 
-def boot(kernel: Path, disk: Path) -> bool:
+def boot(kernel: Path, disk: Path, init: str) -> bool:
     command = ["timeout", "--foreground", str(TIMEOUT_S), "qemu-system-x86_64", "-nographic", "-no-reboot",
-               "-m", "1536", "-nic", "none", "-drive", f"file={disk},format=raw,if=none,id=root,cache=unsafe",
+               "-cpu", "Nehalem", "-m", "1536", "-nic", "none",
+               "-drive", f"file={disk},format=raw,if=none,id=root,cache=unsafe",
                "-device", "nvme,drive=root,serial=root", "-kernel", str(next(kernel.glob("boot/vmlinuz-*"))),
                "-append", "console=ttyS0 quiet loglevel=1 panic=-1 mitigations=off apparmor=0 root=/dev/nvme0n1 "
-               "rootwait rw init=/bin/systemd systemd.unit=checks.service systemd.show_status=no"]
+               "rootwait rw " + init]
     passed = False
     with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, errors="replace") as emulator:
         for line in emulator.stdout or []:
@@ -144,7 +150,7 @@ def main() -> int:
         make_root(root, options.kubeproof.resolve(), options.kubelet)
         install(next(kernel.rglob("overlay.ko")), root / "overlay.ko")
         output_of("mkfs.ext4", "-q", "-d", root, disk, "2G")
-        return 0 if boot(kernel, disk) else 1
+        return 0 if boot(kernel, disk, "init=/bin/systemd systemd.unit=checks.service systemd.show_status=no") else 1
 
 
 if __name__ == "__main__":

@@ -85,10 +85,7 @@ Status TryCgroup(std::string_view controller) {
     }
   }
   if (fitting.empty()) return {Code::kFailedPrecondition, "no control group hierarchy has it"};
-  Cgroup probe(fitting, "kubeproof-probe-" + std::to_string(getpid()));
-  Status made = probe.Create();
-  Status removed = probe.Remove();
-  return made.ok() ? removed : made;
+  return Cgroup(fitting, "kubeproof-probe-" + std::to_string(getpid())).Probe();
 }
 
 Status TryNftables() {

@@ -239,6 +239,12 @@ class Commands(Stock):
         self.assertIn("10.242.0.", self.kubeproof("up", "--kubernetes", RELEASE, "--load-balancers", "--", "sh", "-c",
                                                   script))
 
+    def test_the_oldest_supported_release_accepts_the_agents(self):
+        script = (f"{program} agent install --image example.com/kubeproof:1 --kubeconfig $KUBECONFIG --timeout 5s; "
+                  "kubectl get daemonsets --all-namespaces -o yaml")
+        self.assertIn("container.apparmor.security.beta.kubernetes.io/agent: unconfined",
+                      self.kubeproof("up", "--kubernetes", "1.29.4", "--", "sh", "-c", script))
+
     def test_etcd_is_the_store(self):
         self.kubeproof("conform", "--kubernetes", RELEASE, "--etcd", shutil.which("etcd") or not_run("no etcd"),
                        "--id", SAMPLE)

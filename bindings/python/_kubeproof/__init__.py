@@ -55,6 +55,23 @@ def catalogue_note(id: str) -> str:
     return current.get().ask("catalogue_note", id)
 
 
+def routing_library() -> str:
+    """Returns the shared library that routes drivers in C, in base64."""
+    return current.get().ask("routing_library")
+
+
+def hide_secrets(objects: Any, arguments: list[str]) -> None:
+    """Keeps the values of these Secrets, and the credentials of this command line, out of all later reports."""
+    current.get().ask("hide_secrets", objects, arguments)
+
+
+def redacted(text: str) -> str:
+    """Returns the text without those values. It may have surrogates in place of bytes that are not UTF-8."""
+    valid = text.encode("utf-8", "backslashreplace").decode("utf-8")
+    result: str = current.get().ask("redacted", valid)
+    return text if result == valid else result
+
+
 def write_run(folder: str, json: str) -> str:
     """Writes the reports of a run of tests; the folder."""
     return current.get().ask("write_run", folder, json)

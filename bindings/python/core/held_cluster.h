@@ -47,6 +47,7 @@ void AddExperiments(Methods& methods);
 void AddHistories(Methods& methods);
 void AddClaims(Methods& methods);
 void AddReports(Methods& methods);
+void AddRoutingLibrary(Methods& methods);
 void AddRuns(Methods& methods);
 
 }  // namespace kp::python

@@ -60,6 +60,7 @@ Methods AllMethods(std::string_view version) {
   AddHistories(methods);
   AddClaims(methods);
   AddReports(methods);
+  AddRoutingLibrary(methods);
   AddRuns(methods);
   AddPodStreams(methods);
   AddTraffic(methods);

@@ -4,7 +4,9 @@
 #include "bindings/python/core/history.h"
 #include "bindings/python/core/method.h"
 #include "conformance/note.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reports/render.h"
+#include "reports/runs/earlier_run.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::python {
@@ -20,9 +22,18 @@ api::Value CatalogueNote(Session&, const std::string& id) {
   return reports::RenderJson(run);
 }
 
+api::Value HideSecrets(Session&, const api::Value& objects, const api::Value& arguments) {
+  cli::HideSecretsIn(objects);
+  cli::HideCredentialsIn(arguments);
+  return nullptr;
+}
+
+api::Value RedactedText(Session&, const std::string& text) { return cli::Redacted(text); }
+
 // The folder.
 api::Value WriteRun(Session&, const std::string& wanted, const std::string& json) {
   const reports::RunRecord run = Must(reports::ParseJson(json));
+  cli::SetOwnCommand(run.command);
   const std::string folder = Must(cli::MakeRunFolder(wanted, run.started, cli::kLatestOfPython));
   Must(cli::WriteRun(folder, run));
   return folder;
@@ -39,6 +50,7 @@ api::Value WriteHistory(Session&, const std::string& folder, const api::Value& a
                         const std::shared_ptr<History>& history, const std::string& checker, const api::Value& valid,
                         const api::Value& details, const std::string& explanation) {
   using checkers::Valid;
+  cli::SetOwnCommand("python");
   history::Recording recording = Must(history::FromHead(about));
   recording.events = history->events;
   const Valid known = valid.is_null() ? Valid::kUnknown : valid.AsBool() ? Valid::kTrue : Valid::kFalse;
@@ -51,6 +63,8 @@ api::Value WriteHistory(Session&, const std::string& folder, const api::Value& a
 
 void AddReports(Methods& methods) {
   methods["catalogue_note"] = MethodOf(CatalogueNote);
+  methods["hide_secrets"] = MethodOf(HideSecrets);
+  methods["redacted"] = MethodOf(RedactedText);
   methods["write_run"] = MethodOf(WriteRun);
   methods["write_results"] = MethodOf(WriteResults);
   methods["write_history"] = MethodOf(WriteHistory);

@@ -15,7 +15,7 @@ if(NOT pybind11_FOUND)
   return()
 endif()
 
-Python_add_library(_kubeproof_core MODULE WITH_SOABI module.cc imported_functions.cc native_routing.cc)
+Python_add_library(_kubeproof_core MODULE WITH_SOABI module.cc)
 set_target_properties(_kubeproof_core PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${site} CXX_VISIBILITY_PRESET hidden)
 target_compile_definitions(_kubeproof_core PRIVATE KP_VERSION="${PROJECT_VERSION}")
 target_compile_options(_kubeproof_core PRIVATE ${KP_LIGHT})

@@ -13,7 +13,6 @@
 #include <thread>
 
 #include "bindings/python/core/methods.h"
-#include "bindings/python/extension/native_routing.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -166,6 +165,4 @@ PYBIND11_MODULE(_kubeproof_core, module) {
       .def("exchange", &Core::Exchange, py::arg("requests"), py::arg("call"),
            "Handles lines of JSON without the GIL, and returns the outcome of the last one.")
       .def("close", &Core::Close, py::call_guard<py::gil_scoped_release>(), "Stops the event loops of real clusters.");
-  module.def("route_libraries", &kp::python::RouteLibraries, py::call_guard<py::gil_scoped_release>());
-  module.def("stop_routing", &kp::python::StopRouting, py::call_guard<py::gil_scoped_release>());
 }

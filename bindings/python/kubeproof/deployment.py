@@ -91,8 +91,8 @@ class Deploying(Verbs):
         """Returns the pod of this name from which clients call, and creates it if it is new. It uses `image`.
 
         From the first call until the cluster closes, this process reaches the cluster's pods and Services through the
-        pod "client", by name or by address. So drivers that discover members work unchanged. Those that connect in C
-        need the extension module.
+        pod "client", by name or by address. So drivers that discover members work unchanged, also those that connect
+        in C.
 
         >>> cluster.client_pod()
         >>> requests.get("http://web:8080/")

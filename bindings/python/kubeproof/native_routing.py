@@ -1,14 +1,15 @@
 """Answers the calls of `getaddrinfo` and `connect` that drivers make in C.
 
-bindings/python/extension/native_routing.h describes the questions. Without the extension module, nothing is routed.
+bindings/python/routing/native_routing.h describes the questions.
 """
 
 from __future__ import annotations
 
 import atexit
+import base64
 import ctypes
 import errno
-import importlib
+import functools
 import os
 import socket
 import threading
@@ -16,6 +17,8 @@ from contextlib import ExitStack, contextmanager, suppress
 from importlib.machinery import ExtensionFileLoader
 from typing import Any, Callable, Iterator, Optional
 from unittest import mock
+
+import _kubeproof
 
 # Both return None for a host outside the cluster, and may raise an OSError.
 Resolve = Callable[[str], Optional[list[str]]]
@@ -28,8 +31,8 @@ _LONGEST_QUESTION = 4096
 def routing_libraries(resolve: Resolve, find_local_port: FindLocalPort) -> Iterator[None]:
     """Redirects the calls of all shared libraries while the block runs, also of those that it loads."""
     with ExitStack() as stack:
-        with suppress(ImportError):
-            _routers.append(_Router(importlib.import_module("_kubeproof_core"), resolve, find_local_port))
+        if library := _library():
+            _routers.append(_Router(library, resolve, find_local_port))
         for router in _routers:
             stack.callback(_routers.clear)
             stack.callback(router.close)
@@ -49,6 +52,20 @@ def route_new_libraries() -> None:
         router.cover_libraries()
 
 
+@functools.cache
+def _library() -> Optional[ctypes.CDLL]:
+    """Returns None without glibc: musl's freeaddrinfo cannot free the lists that the library joins."""
+    if not hasattr(ctypes.CDLL(None), "gnu_get_libc_version"):
+        return None
+    content = base64.b64decode(_kubeproof.routing_library())
+    # The descriptor stays open, because the dynamic linker would take another library at its path for this one.
+    with suppress(OSError), open(os.memfd_create("kubeproof-routing"), "wb", closefd=False) as file:
+        file.write(content)
+        file.flush()
+        return ctypes.CDLL(f"/proc/self/fd/{file.fileno()}")
+    return None
+
+
 def _then_routing(load: Callable[..., Any]) -> Callable[..., Any]:
     def load_and_route(*arguments: Any, **options: Any) -> Any:
         loaded = load(*arguments, **options)
@@ -58,8 +75,8 @@ def _then_routing(load: Callable[..., Any]) -> Callable[..., Any]:
 
 
 class _Router:
-    def __init__(self, module: Any, resolve: Resolve, find_local_port: FindLocalPort):
-        self._module, self._resolve, self._find_local_port = module, resolve, find_local_port
+    def __init__(self, library: ctypes.CDLL, resolve: Resolve, find_local_port: FindLocalPort):
+        self._library, self._resolve, self._find_local_port = library, resolve, find_local_port
         self._process = os.getpid()
         self._lock = threading.RLock()
         self._questions, receiver = socket.socketpair(type=socket.SOCK_SEQPACKET)
@@ -68,7 +85,7 @@ class _Router:
         atexit.register(self.close)
 
     def cover_libraries(self) -> None:
-        self._while_open(lambda: self._module.route_libraries(self._questions.fileno()))
+        self._while_open(lambda: self._library.KubeproofRouteLibraries(self._questions.fileno()))
 
     def close(self) -> None:
         self._while_open(self._stop)
@@ -81,7 +98,7 @@ class _Router:
 
     def _stop(self) -> None:
         atexit.unregister(self.close)
-        self._module.stop_routing()
+        self._library.KubeproofStopRouting()
         self._questions.shutdown(socket.SHUT_WR)
         self._questions.close()
 

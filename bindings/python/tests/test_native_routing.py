@@ -11,7 +11,6 @@ import pytest
 
 import kubeproof as kp
 
-pytest.importorskip("_kubeproof_core", reason="not run: this Python has no extension module")
 pytestmark = [pytest.mark.kubeproof(backend="process", nodes=1, members=1),
               pytest.mark.skipif(not shutil.which("cc"), reason="not run: there is no C compiler")]
 

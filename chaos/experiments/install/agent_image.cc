@@ -1,7 +1,9 @@
 #include "chaos/experiments/install/agent_image.h"
 
 #include <link.h>
+#include <unistd.h>
 
+#include <cerrno>
 #include <cstring>
 
 #include "reference/api/codecs/json.h"
@@ -78,6 +80,9 @@ Status CopyOwnBinary(const std::string& directory) {
     Status copied = library.ok() ? containers::WriteFile(directory + name, *library, 0755) : library.status();
     if (!copied.ok()) return copied;
   }
+  // A pod's command is the same for every image, so a static binary stands in for its own loader.
+  if (loader.empty() && symlink("kubeproof", (directory + "/ld.so").c_str()) != 0 && errno != EEXIST)
+    return containers::SystemError("create " + directory + "/ld.so");
   return containers::WriteFile(directory + "/kubeproof", *binary, 0755);
 }
 

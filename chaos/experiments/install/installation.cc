@@ -34,6 +34,16 @@ Value WithPodOptions(const Value& daemon_set, const AgentPodOptions& options) {
   return daemon_set.With({"spec", "template"}, pod);
 }
 
+// The field appArmorProfile came with Kubernetes 1.30.
+Value WithAppArmorAnnotation(const Value& daemon_set) {
+  const Value& pod = daemon_set["spec"]["template"];
+  const Value container = pod["spec"]["containers"][0].Without({"securityContext", "appArmorProfile"});
+  return daemon_set.With(
+      {"spec", "template"},
+      pod.With({"spec", "containers"}, api::Arr({container}))
+          .With({"metadata", "annotations", "container.apparmor.security.beta.kubernetes.io/agent"}, "unconfined"));
+}
+
 // Until a DaemonSet's pod is scheduled, only its affinity names the node.
 std::string NodeOfDaemonPod(const Value& pod) {
   const Value& required = pod["spec"]["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
@@ -152,10 +162,15 @@ Status ApplyAgents(fixtures::Cluster& cluster, const std::string& manifest, cons
     const auto ref = world.RefTo(object);
     if (!ref.ok()) return ref.status();
     const Value wanted = ref->resource == client::kDaemonSets ? WithPodOptions(object, options) : object;
-    const auto applied = AwaitCall(cluster, [&](client::ObjectDone done) {
-      cluster.client().Patch(*ref, client::PatchType::kApply, wanted, {.field_manager = "kubeproof", .force = true},
-                             std::move(done));
-    });
+    const auto apply = [&](const Value& sent) {
+      return AwaitCall(cluster, [&](client::ObjectDone done) {
+        cluster.client().Patch(*ref, client::PatchType::kApply, sent, {.field_manager = "kubeproof", .force = true},
+                               std::move(done));
+      });
+    };
+    auto applied = apply(wanted);
+    if (applied.status().message().find("appArmorProfile: field not declared") != std::string::npos)
+      applied = apply(WithAppArmorAnnotation(wanted));
     if (!applied.ok()) return applied.status();
   }
   return Status::Ok();

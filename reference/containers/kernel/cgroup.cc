@@ -71,6 +71,35 @@ std::string OwnGroup(std::string_view own_groups, std::string_view controller) {
   return "/";
 }
 
+// With version 2, only the machine's root cgroup may have both processes and children with controllers. That of a
+// cgroup namespace has the file cgroup.type, like any other. A process outside this PID namespace is listed as 0.
+std::vector<std::string> ProcessesInTheWay(const CgroupHierarchy& hierarchy) {
+  if (!hierarchy.unified || access((hierarchy.folder + "/cgroup.type").c_str(), F_OK) != 0) return {};
+  const auto listed = ReadFile(hierarchy.folder + "/cgroup.procs");
+  if (!listed.ok() || listed->empty()) return {};
+  const std::vector<std::string_view> pids = Split(Trim(*listed), '\n');
+  return {pids.begin(), pids.end()};
+}
+
+Status CheckMovable(const CgroupHierarchy& hierarchy, const std::vector<std::string>& pids) {
+  if (std::ranges::count(pids, "0") == 0) return Status::Ok();
+  return {Code::kFailedPrecondition,
+          hierarchy.folder + " has processes of another PID namespace; move them to a cgroup below it"};
+}
+
+// Docker does the same before it runs inside a container. Source: hack/dind in moby.
+Status MoveProcessesOutOfTheWay(const CgroupHierarchy& hierarchy) {
+  constexpr int kMostRounds = 100;  // they may fork meanwhile
+  const std::string init = hierarchy.folder + "/init";
+  for (int round = 0; round < kMostRounds; ++round) {
+    const std::vector<std::string> pids = ProcessesInTheWay(hierarchy);
+    if (Status movable = CheckMovable(hierarchy, pids); pids.empty() || !movable.ok()) return movable;
+    if (mkdir(init.c_str(), 0755) != 0 && errno != EEXIST) return SystemError("make group " + init);
+    for (const std::string& pid : pids) (void)WriteSetting(init + "/cgroup.procs", pid);  // it may have ended
+  }
+  return {Code::kFailedPrecondition, "the processes of " + hierarchy.folder + " cannot be moved to " + init};
+}
+
 }  // namespace
 
 std::vector<CgroupHierarchy> ParseHierarchies(std::string_view mountinfo, std::string_view own_groups,
@@ -147,6 +176,7 @@ Cgroup::Cgroup(std::vector<CgroupHierarchy> hierarchies, std::string name)
 
 // Its last part, below those that exist by now.
 Status Cgroup::CreateIn(const CgroupHierarchy& hierarchy) const {
+  if (Status moved = MoveProcessesOutOfTheWay(hierarchy); !moved.ok()) return moved;
   std::string folder = hierarchy.folder;
   for (std::string_view part : Split(name_, '/')) {
     // Controllers reach a group of version 2 only when the one above hands them on.
@@ -167,6 +197,16 @@ Status Cgroup::Create() {
     // Who removed the last group below one above removes that, too, perhaps just now.
     for (int tries = 0; created.code() == Code::kNotFound && tries < 100; ++tries) created = CreateIn(hierarchy);
     if (!created.ok()) return created;
+  }
+  return Status::Ok();
+}
+
+Status Cgroup::Probe() const {
+  for (const CgroupHierarchy& hierarchy : hierarchies_) {
+    const std::string folder = hierarchy.folder + "/" + name_;
+    if (mkdir(folder.c_str(), 0755) != 0) return SystemError("make group " + folder);
+    if (rmdir(folder.c_str()) != 0) return SystemError("remove group " + folder);
+    if (Status movable = CheckMovable(hierarchy, ProcessesInTheWay(hierarchy)); !movable.ok()) return movable;
   }
   return Status::Ok();
 }

@@ -54,7 +54,10 @@ class Cgroup {
   // `name` may have several parts: "kubeproof/node-1/pod".
   Cgroup(std::vector<CgroupHierarchy> hierarchies, std::string name);
 
+  // In a container with cgroup v2, it first moves the processes of the root cgroup to the cgroup "init".
   Status Create();
+  // Says whether Create would work, and leaves nothing changed.
+  Status Probe() const;
   // For a container. With version 2, running out of memory kills all its processes.
   Status Limit(const CgroupLimits& limits);
   // For a pod, whose other containers survive that.

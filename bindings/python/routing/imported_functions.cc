@@ -1,5 +1,5 @@
 // Sources: elf(5) and dl_iterate_phdr(3).
-#include "bindings/python/extension/imported_functions.h"
+#include "bindings/python/routing/imported_functions.h"
 
 #include <dlfcn.h>
 #include <link.h>
@@ -7,8 +7,8 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <set>
-#include <span>
+#include <cstdlib>
+#include <cstring>
 
 namespace kp::python {
 namespace {
@@ -42,9 +42,7 @@ class Segments {
     for (const Elf64_Phdr& header : std::span(library.dlpi_phdr, library.dlpi_phnum)) {
       const uintptr_t begin = base_ + header.p_vaddr;
       if (header.p_type == PT_GNU_RELRO) read_only_ = {StartOfPage(begin), StartOfPage(begin + header.p_memsz)};
-      if (header.p_type != PT_DYNAMIC) continue;
-      for (const auto* entry = At<const Elf64_Dyn>(begin); entry->d_tag != DT_NULL; ++entry)
-        dynamic_[entry->d_tag] = entry->d_un.d_val;
+      if (header.p_type == PT_DYNAMIC) dynamic_ = At<const Elf64_Dyn>(begin);
     }
   }
 
@@ -60,44 +58,75 @@ class Segments {
   bool IsReadOnly(uintptr_t address) const { return address >= read_only_.first && address < read_only_.second; }
 
  private:
-  uint64_t Value(int64_t tag) const { return dynamic_.contains(tag) ? dynamic_.at(tag) : 0; }
+  uint64_t Value(int64_t tag) const {
+    for (const Elf64_Dyn* entry = dynamic_; entry != nullptr && entry->d_tag != DT_NULL; ++entry) {
+      if (entry->d_tag == tag) return entry->d_un.d_val;
+    }
+    return 0;
+  }
 
   const uintptr_t base_;
-  std::map<int64_t, uint64_t> dynamic_;
+  const Elf64_Dyn* dynamic_ = nullptr;
   std::pair<uintptr_t, uintptr_t> read_only_;
 };
 
+bool Contains(const dl_phdr_info& library, const void* function) {
+  return std::ranges::any_of(std::span(library.dlpi_phdr, library.dlpi_phnum), [&](const Elf64_Phdr& header) {
+    return header.p_type == PT_LOAD &&
+           reinterpret_cast<uintptr_t>(function) - (library.dlpi_addr + header.p_vaddr) < header.p_memsz;
+  });
+}
+
+bool IsSpared(const char* path, std::span<const char* const> spared) {
+  const char* slash = std::strrchr(path, '/');
+  const char* name = slash == nullptr ? path : slash + 1;
+  return *name == '\0' || std::ranges::any_of(spared, [&](const char* each) {
+    return std::strncmp(name, each, std::strlen(each)) == 0;
+  });
+}
+
 }  // namespace
 
-void ImportedFunctions::Replace() {
-  std::set<std::string> added;
+void ImportedFunctions::Replace(std::span<const Replacement> replacements, std::span<const char* const> spared) {
+  const size_t first = library_count_;
   ForEachLibrary([&](const dl_phdr_info& library) {
-    if (!IsSpared(library.dlpi_name) && !handles_.contains(library.dlpi_name)) added.insert(library.dlpi_name);
+    const bool is_new = library_count_ < kMostLibraries && IndexOf(library.dlpi_name) == library_count_;
+    if (!is_new || IsSpared(library.dlpi_name, spared) || Contains(library, replacements.front().function)) return;
+    if (char* path = strdup(library.dlpi_name)) libraries_[library_count_++] = {path};
   });
   // The list has libraries that another thread is still relocating. dlopen waits for that.
-  std::erase_if(added, [&](const std::string& path) {
-    void* handle = dlopen(path.c_str(), RTLD_LAZY | RTLD_NOLOAD);
-    if (handle != nullptr) handles_[path] = handle;
-    return handle == nullptr;
-  });
+  const std::span added = std::span(libraries_).subspan(first, library_count_ - first);
+  library_count_ = first;
+  for (const Library library : added) {
+    void* handle = dlopen(library.path, RTLD_LAZY | RTLD_NOLOAD);
+    if (handle == nullptr) {
+      std::free(library.path);
+    } else {
+      libraries_[library_count_++] = {library.path, handle};
+    }
+  }
   ForEachLibrary([&](const dl_phdr_info& library) {
-    if (added.erase(library.dlpi_name) > 0) ReplaceIn(library);
+    const size_t index = IndexOf(library.dlpi_name);
+    if (index >= first && index < library_count_) ReplaceIn(library, replacements);
   });
 }
 
 void ImportedFunctions::Restore() {
-  for (const Slot& slot : slots_) Write(slot, slot.original);
-  for (const auto& [path, handle] : handles_) dlclose(handle);
-  slots_.clear();
-  handles_.clear();
+  for (const Slot& slot : std::span(slots_).first(slot_count_)) Write(slot, slot.original);
+  for (const Library& library : std::span(libraries_).first(library_count_)) {
+    dlclose(library.handle);
+    std::free(library.path);
+  }
+  slot_count_ = library_count_ = 0;
 }
 
-bool ImportedFunctions::IsSpared(std::string_view path) const {
-  const std::string_view name = path.substr(path.rfind('/') + 1);
-  return name.empty() || std::ranges::any_of(spared_, [&](const std::string& each) { return name.starts_with(each); });
+size_t ImportedFunctions::IndexOf(const char* path) const {
+  size_t index = 0;
+  while (index < library_count_ && std::strcmp(libraries_[index].path, path) != 0) ++index;
+  return index;
 }
 
-void ImportedFunctions::ReplaceIn(const dl_phdr_info& library) {
+void ImportedFunctions::ReplaceIn(const dl_phdr_info& library, std::span<const Replacement> replacements) {
   const Segments segments(library);
   const auto* symbols = segments.Table<Elf64_Sym>(DT_SYMTAB);
   const auto* names = segments.Table<char>(DT_STRTAB);
@@ -105,12 +134,14 @@ void ImportedFunctions::ReplaceIn(const dl_phdr_info& library) {
     for (const Elf64_Rela& relocation : table) {
       if (!FillsOffsetTable(relocation)) continue;
       const Elf64_Sym& symbol = symbols[ELF64_R_SYM(relocation.r_info)];
-      const auto found = replacements_.find(std::string_view(names + symbol.st_name));
-      if (found == replacements_.end() || symbol.st_shndx != SHN_UNDEF) continue;
+      const auto found = std::ranges::find_if(
+          replacements, [&](const Replacement& each) { return std::strcmp(each.name, names + symbol.st_name) == 0; });
+      if (found == replacements.end() || symbol.st_shndx != SHN_UNDEF || slot_count_ == slots_.size()) continue;
       const uintptr_t address = library.dlpi_addr + relocation.r_offset;
       auto** entry = At<void*>(address);
-      if (*entry == found->second) continue;  // the two tables may overlap
-      Write(slots_.emplace_back(Slot{entry, *entry, segments.IsReadOnly(address)}), found->second);
+      if (*entry == found->function) continue;  // the two tables may overlap
+      slots_[slot_count_] = {entry, *entry, segments.IsReadOnly(address)};
+      Write(slots_[slot_count_++], found->function);
     }
   }
 }
