@@ -8,6 +8,7 @@ import base64
 import json
 import os
 import random
+import shlex
 import string
 import subprocess
 import sys
@@ -18,10 +19,15 @@ import yaml
 
 sys.dont_write_bytecode = True
 from audited import COMMAND, AuditTest, main, service, thing, workload  # noqa: E402
+from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.peers import Missing, kustomize_and_helm  # noqa: E402
 from harness.script import not_run  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 
 SEEDS = [1, 2]
+FORMS = (lambda text: ["--db-password", text], lambda text: [f"--api-token={text}"],
+         lambda text: [f"postgres://shop:{quote(text, safe='')}@db/shop"], lambda text: ["mysql", f"-p{text}"],
+         lambda text: ["sh", "-c", f"redis-cli -a {shlex.quote(text)} ping"])
 PIECE = 6  # A leak of so many consecutive letters counts.
 
 
@@ -54,7 +60,7 @@ class Planted(AuditTest):
         own = arguments.index("--") if "--" in arguments else len(arguments)
         done = subprocess.run([COMMAND[0], *arguments[:own], "--out", out, *arguments[own:]], cwd=self.root, input=text,
                               capture_output=True, text=True, check=False, timeout=900)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        self.assertIn(done.returncode, [0, 1, 3, 4] if code is None else [code], done.stdout + done.stderr)
         outputs = {path.name: path.read_text() for path in out.rglob("*") if path.is_file()}
         for name, content in outputs.items():
             if name.endswith((".json", ".sarif")):
@@ -64,14 +70,15 @@ class Planted(AuditTest):
         return {**outputs, "stdout": done.stdout, "stderr": done.stderr}
 
     def check(self, run, is_quoted=True, **alphabet):
-        """With `is_quoted`, the case is one in which some output would have the password."""
+        """With `is_quoted`, the case is one in which some output would have the password. None allows both."""
         for seed in SEEDS:
             with self.subTest(seed=seed):
                 password = Password(f"{self.id()} {seed}", **alphabet)
                 outputs = run(password.text)
                 self.assertEqual([name for name, text in outputs.items() if password.leaks_in(text)], [],
                                  f"{password.text!r}\n{outputs['stdout']}{outputs['stderr']}")
-                self.assertEqual(any("REDACTED" in text for text in outputs.values()), is_quoted, outputs["stdout"])
+                self.assertIn(is_quoted, (None, any("REDACTED" in text for text in outputs.values())),
+                              outputs["stdout"])
 
     def chart(self, template, values="{}"):
         self.write("chart/Chart.yaml", {"apiVersion": "v2", "name": "shop", "version": "1.0.0"})
@@ -167,9 +174,52 @@ class Commands(Planted):
                           "schema": {"openAPIV3Schema": {"type": "object"}}}]})
         hunt = ["hunt", "operator", "--crds", os.path.dirname(self.write("crds/crd.yaml", definition)),
                 "--objects", self.write("widget.yaml", thing("example.com/v1", "Widget", "a")), "--", "false"]
-        for form in (lambda text: ["--db-password", text], lambda text: [f"--api-token={text}"],
-                     lambda text: [f"postgres://shop:{quote(text, safe='')}@db/shop"]):
+        for form in FORMS:
             self.check(lambda text, form=form: self.outputs_of(3, *hunt, *form(text)))
+
+    def test_the_command_of_an_upgrade(self):
+        self.check(lambda text: self.outputs_of(4, "upgrade", "--", "false", *random.Random(text).choice(FORMS)(text)))
+
+    def test_the_address_of_a_store(self):
+        self.check(lambda text: self.outputs_of(
+            2, "run", "--etcd-endpoints", f"http://root:{quote(text, safe='')}@127.0.0.1:1"), is_quoted=False)
+
+
+class OnACluster(Planted):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = Cluster(COMMAND[0])
+        cls.addClassCleanup(cls.cluster.end)
+
+    def test_the_command_of_a_workload_audit(self):
+        admin, deployments = Admin(self.cluster.kubeconfig), "/apis/apps/v1/namespaces/default/deployments"
+        admin.call(deployments, workload())
+        self.assertTrue(wait_until(lambda: admin.call(deployments + "/web")["status"].get("availableReplicas") == 2,
+                                   60))
+        for form in FORMS:
+            self.check(lambda text, form=form: self.outputs_of(
+                0, "chaos", "audit", "deploy/web", "--kubeconfig", self.cluster.kubeconfig, "--image=a", "--plan",
+                "--", "env", *form(text)), is_quoted=False)
+
+    def kubeconfig_with(self, token):
+        config = yaml.safe_load(Admin(self.cluster.kubeconfig).text)
+        config["users"][0]["user"]["token"] = token
+        return self.write("kubeconfig", config)
+
+    def test_the_credentials_of_conform(self):
+        def run(text):
+            login = {"auths": {"example.com": {"auth": encoded("ci:" + text)}}}
+            return self.outputs_of(None, "conform", "--kubeconfig", self.kubeconfig_with(encoded(text)),
+                                   "--id=api/object/create-answers-201", "--image=example.com/testpod",
+                                   "--docker-config", self.write("docker.json", json.dumps(login)))
+        self.check(run, is_quoted=None)
+
+    def test_the_manifest_of_a_comparison(self):
+        def run(text):
+            return self.outputs_of(None, "compare", "--kubeconfig", self.cluster.kubeconfig, "--with",
+                                   self.kubeconfig_with(encoded(text)), "--seeds=2", "--manifest",
+                                   self.write("secret.yaml", secret(stringData={"a": text})))
+        self.check(run, is_quoted=None)
 
 
 class ForeignText(AuditTest):

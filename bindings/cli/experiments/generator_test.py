@@ -170,7 +170,7 @@ class Generator(unittest.TestCase):
             [batch] = self.send(*flags, requests=[{"protocol": "command"}], command=["sh", "-c", script], **more)
             return batch["error"]
         self.assertEqual(error("echo a; echo $PASSWORD at $SERVICE_HOST:$SERVICE_PORT >&2; exit 3"),
-                         "exit code 3: [redacted] at 127.0.0.1:5432")
+                         "exit code 3: REDACTED at 127.0.0.1:5432")
         self.assertEqual(error("sleep 1", "--request-timeout=200ms"), "the command did not finish within 200ms")
         subprocess.run([program, "chaos", "traffic", "--copy-to", self.directory], check=True)
         copy = [self.directory / "ld.so", "--library-path", self.directory, self.directory / "kubeproof"]

@@ -12,6 +12,7 @@
 #include "fixtures/faults/fault_table.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
+#include "reports/runs/report_file.h"
 
 namespace kp::cli {
 namespace {
@@ -195,6 +196,8 @@ int RunHuntOperatorWith(const HuntOperatorHooks& hooks, int argc, char** argv) {
   run.seed = wanted.hunt.seed;
   const auto hunt = hunted.earlier ? HuntWithUpgrade : wanted.generate ? HuntWithChanges : HuntWithFaults;
   const int code = hunt(wanted, *campaign, run);
+  if (Status redacted = RedactLog(hunted.log); !redacted.ok())
+    Complain("hunt", "warning: " + redacted.message(), kEnvironment);
   hooks.on_end(*campaign);
   return code;
 }

@@ -265,6 +265,9 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
     behaviour = getattr(getattr(item, "function", None), "kubeproof_behaviour", None)
     report.uses_kubeproof = bool(behaviour or item.get_closest_marker("kubeproof")
                                  or {"kubeproof_seed", "module_cluster"} & set(getattr(item, "fixturenames", ())))
+    # With pytest-xdist, the process that writes the reports does not know this test's Secrets.
+    if report.uses_kubeproof and (crash := getattr(report.longrepr, "reprcrash", None)):
+        crash.message = _kubeproof.redacted(crash.message)
     if _is_beyond_its_cluster(item, call):
         report.outcome = "skipped"
         report.longrepr = (str(item.path), item.location[1] + 1, f"Skipped: {call.excinfo.value}")
@@ -286,7 +289,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
     result = {"id": behaviour.id, "test": item.nodeid,
               "backend": used.backend if used else item.config.getoption("--kubeproof-backend"),
               "seed": str(seed or 0), "outcome": _outcome(report), "duration_ms": report.duration * 1000,
-              "message": _message(report, call), "steps": [], "timeline": [],
+              "message": _kubeproof.redacted(_message(report, call)), "steps": [], "timeline": [],
               "recipe": again(item, seed)}
     report.user_properties.append((_PROPERTY, [note(behaviour), result]))
 
@@ -294,7 +297,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
 def _sections_of(cluster: Cluster, item: pytest.Item, has_failed: bool) -> Iterator[tuple[str, str]]:
     """The logs of a failed test's programs, and the report of its last run. --kubeproof-report keeps any test's."""
     for program in cluster._programs if has_failed else ():
-        yield f"kubeproof: log of {program.name}", "\n".join(program.logs().splitlines()[-30:])
+        yield f"kubeproof: log of {program.name}", _kubeproof.redacted("\n".join(program.logs().splitlines()[-30:]))
     run, wanted = cluster._last_run, item.config.getoption("--kubeproof-report")
     if run is None:
         return

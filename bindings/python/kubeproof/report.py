@@ -29,6 +29,7 @@ def record_of_run(about: dict[str, Any], claim: Claim, explanation: str, seconds
     """Returns the results.json of one `Cluster.run`, which has a single result."""
     name = "run/" + re.sub(r"[^a-z0-9]+", "-", about["name"].lower()).strip("-")
     decision = claim.decide()
+    _kubeproof.hide_secrets(None, sys.argv)
     message = "" if decision.valid else explanation.encode("utf-8", "backslashreplace").decode("utf-8")
     result = {"id": name, "test": "", "backend": about["backend"], "seed": about["seed"], "outcome": decision.outcome,
               "duration_ms": seconds * 1000, "message": message, "steps": [], "timeline": [], "recipe": ""}
@@ -68,4 +69,5 @@ class Report:
             "behaviours": [self._notes[id] for id in sorted(self._notes)],
             "results": sorted(self._results, key=lambda result: (result["id"], result["test"], result["backend"])),
         }
+        _kubeproof.hide_secrets(None, sys.argv)
         return _kubeproof.write_run(folder, json.dumps(record))

@@ -144,7 +144,8 @@ class Run:
         _kubeproof.write_results(str(folder), json.dumps(record))
         for name, text in self.logs.items():
             Path(folder, "logs").mkdir(exist_ok=True)
-            Path(folder, "logs", f"{name}.log").write_text(text, encoding="utf-8", errors="surrogateescape")
+            Path(folder, "logs", f"{name}.log").write_text(_kubeproof.redacted(text), encoding="utf-8",
+                                                           errors="surrogateescape")
         return Path(folder) / "report.html"
 
     def _with_servers(self, text: str) -> str:

@@ -1,4 +1,5 @@
 """Behaviours that a test file declares, from pytest to the reports."""
+import base64
 import json
 import os
 import subprocess
@@ -57,3 +58,28 @@ def test_results_are_in_the_reports_and_in_the_catalogue(tmp_path, workers):
 def test_a_wrong_declaration_is_a_value_error(arguments, words):
     with pytest.raises(ValueError, match=words):
         kp.behaviour(**arguments)
+
+
+LEAKING = """
+import kubeproof as kp
+
+@kp.behaviour("shop/login/works")
+def test_login(cluster):
+    password = open("password").read()
+    cluster.create({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "a"}, "stringData": {"a": password}})
+    raise AssertionError(f"cannot log in with {password}: {cluster.get('Secret', 'a')['data']}")
+"""
+
+
+@pytest.mark.parametrize("workers", [[], ["-p", "xdist", "-n", "1"]])
+def test_reports_do_not_have_the_values_of_secrets(tmp_path, workers):
+    if workers:
+        pytest.importorskip("xdist")
+    password = os.urandom(9).hex()
+    (tmp_path / "password").write_text(password)
+    (tmp_path / "test_login.py").write_text(LEAKING)
+    subprocess.run([sys.executable, "-m", "pytest", "-p", "no:cacheprovider", *workers], cwd=tmp_path,
+                   capture_output=True, timeout=120, check=False)
+    written = "".join(path.read_text() for path in (tmp_path / "runs/latest-python").iterdir())
+    assert "cannot log in with REDACTED" in written
+    assert password not in written and base64.b64encode(password.encode()).decode() not in written

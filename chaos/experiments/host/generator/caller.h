@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "chaos/experiments/runner/traffic/generator_settings.h"
+#include "fixtures/user/secrets/redaction.h"
 #include "reference/runtime/env.h"
 #include "reference/transport/secure.h"
 
@@ -21,7 +22,7 @@ struct TrafficCredentials {
 
   static Result<TrafficCredentials> Read(const std::string& directory);
   // Servers and commands may quote credentials in their errors.
-  std::string Redacted(std::string text) const;
+  cli::Redaction ToRedaction() const;
 };
 
 struct CallResult {

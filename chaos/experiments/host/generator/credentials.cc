@@ -1,5 +1,4 @@
 #include "chaos/experiments/host/generator/caller.h"
-#include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 
 namespace kp::chaos {
@@ -39,20 +38,12 @@ Result<TrafficCredentials> TrafficCredentials::Read(const std::string& directory
   return credentials;
 }
 
-std::string TrafficCredentials::Redacted(std::string text) const {
-  constexpr std::string_view kMask = "[redacted]";
-  constexpr size_t kShortest = 4;
+cli::Redaction TrafficCredentials::ToRedaction() const {
+  cli::Redaction redaction = cli::Redaction::ForForeignText();
   for (const auto* values : {&headers, &environment}) {
-    for (const auto& [name, value] : *values) {
-      const std::string_view whole = Trim(value);
-      for (const std::string_view secret : {whole, whole.substr(whole.rfind(' ') + 1)}) {
-        if (secret.size() < kShortest) continue;
-        for (size_t at = 0; (at = text.find(secret, at)) != std::string::npos; at += kMask.size())
-          text.replace(at, secret.size(), kMask);
-      }
-    }
+    for (const auto& [name, value] : *values) redaction.Hide(value);
   }
-  return text;
+  return redaction;
 }
 
 }  // namespace kp::chaos

@@ -158,11 +158,12 @@ class Generator : public runtime::Actor {
   // It keeps running, because the runner reads only the log of a ready pod.
   void Refuse(const std::string& why) { print_(TrafficLog::LineOfRefusal(why)); }
 
-  std::string Shown(const std::string& error) const { return credentials_.Redacted(error).substr(0, kLongestError); }
+  std::string Shown(const std::string& error) const { return redaction_.Apply(error).substr(0, kLongestError); }
 
   runtime::Env& env_;
   const GeneratorSettings settings_;
   const TrafficCredentials credentials_;
+  const cli::Redaction redaction_ = credentials_.ToRedaction();
   const std::function<void(const std::string&)> print_;
   Time began_;
   std::vector<std::string> addresses_;
