@@ -166,13 +166,47 @@ class Workloads(ChaosCase):
             {"fault": "change-object", "object": target, "patch": {"spec": {"replicas": 1}}, "for": "1s"}])
         self.assertIn("may destroy all data", self.expect(2, "run", path, "--allow-disruptive"))
 
-        deployment = self.admin.call(APPS + "deployments/unknown")
-        deployment["metadata"]["annotations"]["chaos.kubeproof/scratch-volumes"] = "a"
-        del deployment["metadata"]["resourceVersion"]
-        self.admin.call(APPS + "deployments/unknown", deployment, method="PUT")
-        self.assertTrue(wait_until(
-            lambda: "may destroy" not in self.expect(0, "plan", "pod-loss", "--target=deploy/unknown"), 60))
+        def annotate(names: Any) -> None:
+            deployment = self.admin.call(APPS + "deployments/unknown")
+            deployment["metadata"]["annotations"]["chaos.kubeproof/scratch-volumes"] = names
+            del deployment["metadata"]["resourceVersion"]
+            if names is None:
+                del deployment["metadata"]["annotations"]["chaos.kubeproof/scratch-volumes"]
+            self.admin.call(APPS + "deployments/unknown", deployment, method="PUT")
+        annotate("a")
         self.assertIn("delete-pods unknown-", self.expect(0, *run))
+        annotate(None)
+        self.assertIn("may destroy all data", self.expect(2, *run))
+
+    def test_patches_and_adoptions_that_end_pods_need_the_consent(self) -> None:
+        pod = {"containers": [{"name": "a", "image": "a", "volumeMounts": [{"name": "a", "mountPath": "/srv"}]}]}
+        scratch = {**pod, "volumes": [{"name": "a", "emptyDir": {}}]}
+        claim = {"metadata": {"name": "a"},
+                 "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Mi"}}}}
+        self.deploy("claims", "statefulsets", pod, replicas=1, volumeClaimTemplates=[claim],
+                    persistentVolumeClaimRetentionPolicy={"whenScaled": "Delete"})
+        self.deploy("daemon", "daemonsets", scratch)
+        daemons = CORE + "pods?labelSelector=part%3Ddaemon"
+        self.addCleanup(lambda: self.assertTrue(wait_until(lambda: not self.admin.call(daemons)["items"], 60)))
+        self.addCleanup(self.admin.call, APPS + "daemonsets/daemon?propagationPolicy=Background", method="DELETE")
+        self.admin.call(CORE + "pods", {"metadata": {"name": "bare", "labels": {"part": "bare"}}, "spec": scratch})
+        self.addCleanup(self.admin.call, CORE + "pods/bare?gracePeriodSeconds=0", method="DELETE")
+
+        def run(code: int, version: str, kind: str, name: str, patch: Any, **more: Any) -> str:
+            fault = {"fault": "change-object", "object": {"apiVersion": version, "kind": kind, "name": name},
+                     "patch": patch, "for": "100ms"}
+            path = self.write("patch", steadyState=[{"name": "a", "path": "/readyz"}], faults=[fault], **more)
+            return self.expect(code, "run", path, "--allow-disruptive")
+        for spec in {"replicas": 0}, {"ordinals": {"start": 3}}:
+            self.assertIn("a (whenScaled: Delete)", run(2, "apps/v1", "StatefulSet", "claims", {"spec": spec}))
+        self.assertIn("shop/bare", run(2, "v1", "Pod", "bare", {"spec": {"activeDeadlineSeconds": 1}}))
+        self.assertIn("shop/daemon-", run(2, "v1", "Node", "node-1", {"metadata": {"labels": {"a": "b"}}}))
+        harmless = "apps/v1", "DaemonSet", "daemon", {"spec": {"minReadySeconds": 1}}
+        run(0, *harmless)
+        adopter = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "own"}, "spec": {
+            "selector": {"matchLabels": {"part": "bare"}},
+            "template": {"metadata": {"labels": {"part": "bare"}}, "spec": scratch}}}
+        self.assertIn("would adopt the pod shop/bare", run(2, *harmless, objects=[adopter]))
 
     def test_an_audit_takes_no_pod_away_if_a_new_one_lacks_its_secret(self) -> None:
         self.admin.call(CORE + "secrets", {"metadata": {"name": "login"}, "stringData": {"user": "a"}})
@@ -188,6 +222,19 @@ class Workloads(ChaosCase):
         self.admin.call(CORE + "secrets/login", method="DELETE")
         self.assertIn("needs the Secret login, which does not exist", self.expect(4, *audit))
         self.assertEqual(self.admin.call(pods)["items"], before)
+
+    def test_an_audit_takes_no_pod_away_if_no_node_suits_a_new_one(self) -> None:
+        def label(**labels: str) -> None:
+            node = self.admin.call("/api/v1/nodes/node-1")
+            node["metadata"]["labels"].update(labels)
+            del node["metadata"]["resourceVersion"]
+            self.admin.call("/api/v1/nodes/node-1", node, method="PUT")
+        label(pool="old")
+        self.deploy("placed", pod={"nodeSelector": {"pool": "old"}}, replicas=2)
+        self.expose("placed", "placed")
+        label(pool="new")
+        said = self.expect(4, "audit", "deploy/placed", "--image=a", "--allow-disruptive", "--recover-within=3s")
+        self.assertIn("an additional pod does not become ready: Unschedulable", said)
 
     def test_a_blocked_rollout_fails_with_its_reason_and_is_reverted(self) -> None:
         apart = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"part": "stuck"}}}

@@ -202,6 +202,7 @@ class Auditor {
                          .baseline = pod.baseline(),
                          .pods_before = before->pods,
                          .is_worker = plan_.subject.port.is_null(),
+                         .is_in_mesh = pod.is_in_mesh(),
                          .reach = *reach_,
                          .unsurveyed = unsurveyed_};
     const Time start = cluster_.env().Now();

@@ -272,6 +272,13 @@ TEST(Judge, HandshakesShowOnlyThatTheServiceHasAnEndpoint) {
   }
 }
 
+TEST(Judge, HandshakesWithTheTrafficPodsOwnProxyShowNothing) {
+  Observation observed = Observed({.requests = 99});
+  observed.is_in_mesh = true;
+  EXPECT_EQ(Judge(Check::kRollout, observed, {}, {.traffic = {.protocol = Protocol::kTcp}}).outcome,
+            Outcome::kInconclusive);
+}
+
 TEST(Judge, AHealthCheckCannotPassTheChecksOfDependencies) {
   Observation observed = Observed({.requests = 99});
   observed.request = TrafficRequest{.is_health_check = true};

@@ -7,6 +7,7 @@
 #include "chaos/experiments/host/local_runs.h"
 #include "chaos/experiments/runner/cluster/awaited_call.h"
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
+#include "chaos/experiments/runner/forecast/pod_data.h"
 #include "reference/api/views/pod.h"
 #include "reference/client/resources.h"
 
@@ -22,7 +23,7 @@ constexpr Duration kSteadyTime = 3s;
 // An application may exit once or twice while it waits for something.
 constexpr int64_t kMostRestarts = 2;
 constexpr char kUntried[] =
-    "the API server accepts a new pod, and its ConfigMaps and Secrets exist, but none was started";
+    "the API server accepts a new pod, and no ConfigMap or Secret is known to be missing, but none was started";
 
 bool HasCrashedTooOften(const Value& pod) {
   return std::ranges::any_of(std::array{"initContainerStatuses", "containerStatuses"}, [&](const char* list) {
@@ -34,7 +35,11 @@ bool HasCrashedTooOften(const Value& pod) {
 // A replacement would have the room of the pod that it replaces.
 bool LacksRoom(const Value& pod) {
   const api::PodView view(pod);
-  return view.Condition("PodScheduled")["reason"].AsString() == "Unschedulable" || view.Reason().starts_with("OutOf") ||
+  const Value& scheduled = view.Condition("PodScheduled");
+  const auto says = [&](const char* words) { return scheduled["message"].AsString().find(words) != std::string::npos; };
+  const bool is_crowded = std::ranges::any_of(
+      std::array{"Insufficient ", "Too many pods", "free ports", "anti-affinity", "topology spread"}, says);
+  return (scheduled["reason"].AsString() == "Unschedulable" && is_crowded) || view.Reason().starts_with("OutOf") ||
          view.Reason() == "NodePorts";
 }
 
@@ -93,11 +98,7 @@ std::string WhyNoAdditionalPod(const Target& target) {
   if (target.kind == "DaemonSet") return "a DaemonSet has one pod on each node";
   if (strategy["type"].AsString() == "Recreate") return "the strategy Recreate forbids an additional pod";
   if (target.replicas() == 1 && (surge == Value(0) || surge == Value("0%"))) return "maxSurge forbids a second pod";
-  const bool shares_files =
-      std::ranges::any_of(target.pod_template()["spec"]["volumes"].items(), [](const Value& each) {
-        return each.Has("persistentVolumeClaim") && !each["persistentVolumeClaim"]["readOnly"].AsBool();
-      });
-  return shares_files ? "it would write to the PersistentVolumeClaim of the others" : "";
+  return HasPersistentVolume(target.pod_template()) ? "it would write to the persistent volume of the others" : "";
 }
 
 Value TrialPodManifest(const Target& target, const std::string& name) {
@@ -130,7 +131,8 @@ Value TrialPodManifest(const Target& target, const std::string& name) {
 std::string DescribeTrialPod(const Target& target, const AuditOptions& options) {
   if (options.skips_trial_pod) return "no new pod is tried before pods are taken away, because of --skip-trial-pod";
   const std::string why = WhyNoAdditionalPod(target);
-  return why.empty() ? "first, one additional pod must become ready; it stays out of the Service, and is removed again"
+  return why.empty() ? "first, the containers of one additional pod must become ready; it never counts as ready, and "
+                       "is removed again"
                      : "no additional pod is started before pods are taken away, because " + why;
 }
 
@@ -145,7 +147,10 @@ Result<std::string> TryNewPod(fixtures::Cluster& cluster, const cli::Ground& gro
     return std::string("no additional pod was started, because a quota has no room for it");
   if (!accepted.ok()) return Status(accepted.code(), "the API server refuses a new pod: " + accepted.message());
   if (!WhyNoAdditionalPod(target).empty()) return std::string(kUntried);
-  return RunTrialPod(cluster, ground, pod, id, options.recover_within);
+  // With the template's priority, it could preempt other pods.
+  const Value modest =
+      pod.With("spec", pod["spec"].Without("priorityClassName").Without("priority").Without("preemptionPolicy"));
+  return RunTrialPod(cluster, ground, modest, id, options.recover_within);
 }
 
 }  // namespace kp::chaos::audit

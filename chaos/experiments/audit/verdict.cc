@@ -126,7 +126,7 @@ Claim ClaimOfCheck(Check check, const Observation& observed, const std::set<Weak
         "out with --checks");
   }
   JudgeMeasurement(measured, options.traffic, claim,
-                   NeedsRealWork(check) ? TrafficShows::kApplication : TrafficShows::kEndpoints);
+                   NeedsRealWork(check) || observed.is_in_mesh ? TrafficShows::kApplication : TrafficShows::kEndpoints);
   if (observed.reach != Reach::kShown) {
     const std::string unshown = "only agents can show that the " + options.traffic.unit() + " depend on these pods";
     observed.reach == Reach::kLikely ? claim.Limit(unshown) : claim.Doubt(unshown);

@@ -8,6 +8,7 @@
 #include "chaos/experiments/runner/faults/experiment_journal.h"
 #include "chaos/experiments/runner/faults/object_faults.h"
 #include "chaos/experiments/runner/faults/victims.h"
+#include "chaos/experiments/runner/forecast/harm_forecast.h"
 #include "reference/api/schema.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -146,7 +147,18 @@ class RightsBuilder {
 
   Status AllowObjectFault(const ObjectFault& fault) {
     using enum FaultKind;
-    if (fault.kind == kRestartWorkload) AllowListingPods(fault.object["metadata"]);
+    // The guard against data loss reads the pods that may be replaced, and their workloads.
+    const bool patches_node = fault.object["kind"].AsString() == "Node";
+    const bool replaces_by_patch = fault.kind == kRestartWorkload || PatchMayReplacePods(fault);
+    const std::string ns = patches_node || fault.on_nodes() ? ""
+                           : fault.of_one() ? std::string(fault.object["metadata"]["namespace"].AsString("default"))
+                                            : fault.ns;
+    if (replaces_by_patch) Allow({client::kPods, ns, "", ""}, {"list"});
+    if (!experiment_.allows_data_loss &&
+        (replaces_by_patch || fault.kind == kDeletePods || fault.kind == kEvictPods || EmptiesNodes(fault))) {
+      for (const char* plural : {"daemonsets", "deployments", "replicasets", "statefulsets"})
+        Allow({{"apps", "v1", plural}, ns, "", ""}, {"get"});
+    }
     if (fault.kind == kChangeObject || fault.kind == kRestartWorkload) return AllowOn(fault.object, {"get", "patch"});
     if (fault.kind == kDeleteObject) return Status::Ok();  // one of the experiment's own
     const ObjectRef all = fault.on_nodes() ? kNodes : ObjectRef{client::kPods, fault.ns, "", ""};

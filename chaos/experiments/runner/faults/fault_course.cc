@@ -5,8 +5,25 @@
 #include <utility>
 
 #include "chaos/experiments/runner/faults/rounded_text.h"
+#include "reference/base/strings.h"
 
 namespace kp::chaos {
+namespace {
+
+// `described` has the names of the pods that the fault has hit. A workload's name begins those of its pods.
+bool IsAboutVictims(const Probe& probe, const NodeBreakPlan& fault, const std::string& described) {
+  const std::string_view kind = probe.object["kind"].AsString();
+  const std::string name = probe.object["metadata"]["name"].str();
+  if (kind.empty() || kind == "Node" || probe.object["metadata"]["namespace"].AsString("default") != fault.ns)
+    return false;
+  if (name.empty()) return kind == "Pod" && (probe.selector.empty() || probe.selector == fault.selector);
+  return std::ranges::any_of(Split(described, ' '), [&](std::string_view word) {
+    word = word.substr(0, word.find(','));
+    return kind == "Pod" ? word == name : word.starts_with(name + "-");
+  });
+}
+
+}  // namespace
 namespace {
 
 // What is over at once may show its effect within this.
@@ -134,10 +151,7 @@ void FaultCourse::CountProbesOf(const std::vector<Probe>& steady_state) {
   if (!span_ || !hit_only_probes() || effect().empty() || work_->had_effect().value_or(true)) return;
   counts_probes_ = std::ranges::any_of(steady_state, [&](const Probe& probe) {
     const auto reads = [&](const char* field) { return probe.expected.text.find(field) != std::string::npos; };
-    // A workload's name begins those of its pods.
-    const std::string name = probe.object["metadata"]["name"].str();
-    return !probe.object.is_null() && probe.object["kind"].AsString() != "Node" &&
-           span_->what.find(" " + name) != std::string::npos &&
+    return plan_.node && IsAboutVictims(probe, *plan_.node, span_->what) &&
            std::ranges::any_of(std::array{"ready", "Ready", "available", "Available", "restartCount"}, reads);
   });
 }

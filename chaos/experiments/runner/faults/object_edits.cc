@@ -3,6 +3,7 @@
 #include <functional>
 #include <utility>
 
+#include "fixtures/cluster/own_images.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 
@@ -65,7 +66,7 @@ Value Edited(const Value& object, const ObjectFault& fault) {
     return object.With({"spec", "taints"},
                        spec["taints"].Append(api::Obj({{"key", kTaintKey}, {"effect", fault.effect}})));
   }
-  if (fault.kind != FaultKind::kFailPods) return api::ApplyMergePatch(object, fault.patch);
+  if (fault.kind != FaultKind::kFailPods) return api::ApplyMergePatch(object, fixtures::WithoutOwnPulls(fault.patch));
   std::vector<Value> containers;
   for (const Value& container : spec["containers"].items()) containers.push_back(container.With("image", kNoImage));
   return object.With({"spec", "containers"}, Value::Array(std::move(containers)));

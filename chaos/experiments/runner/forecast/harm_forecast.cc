@@ -11,6 +11,7 @@
 #include "chaos/experiments/runner/forecast/object_forecast.h"
 #include "chaos/experiments/runner/forecast/pod_data.h"
 #include "chaos/operators/world.h"
+#include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
 #include "reference/client/resources.h"
@@ -24,13 +25,48 @@ namespace {
 constexpr size_t kMostNamedPods = 5;
 
 struct Replacement {
-  std::vector<Value> pods;  // among which the fault chooses
-  size_t at_once = 0;       // the number that it takes without regard to budgets
+  std::vector<Value> pods;      // among which the fault chooses
+  size_t at_once = 0;           // the number that it takes without regard to budgets
+  bool deletes_claims = false;  // of a StatefulSet's pods
 };
 
-bool IsOfStatefulSet(const Value& pod) {
+bool IsOwnedBy(std::string_view kind, const Value& pod) {
   return std::ranges::any_of(pod["metadata"]["ownerReferences"].items(),
-                             [](const Value& owner) { return owner["kind"].AsString() == "StatefulSet"; });
+                             [&](const Value& owner) { return owner["kind"].AsString() == kind; });
+}
+
+bool OwnsPods(const Value& object) {
+  const std::string_view kind = object["kind"].AsString();
+  const std::string_view version = object["apiVersion"].AsString();
+  return (version == "apps/v1" && kind != "ControllerRevision") || (version == "batch/v1" && kind == "Job") ||
+         (version == "v1" && kind == "ReplicationController");
+}
+
+api::Selector SelectorOf(const Value& workload) {
+  const Value& selector = workload["spec"]["selector"];
+  if (workload["kind"].AsString() == "ReplicationController")
+    return api::Selector::FromLabels(selector.is_null() ? workload["spec"]["template"]["metadata"]["labels"]
+                                                        : selector);
+  return PodSelectorOf(workload, "ReplicaSet");
+}
+
+// An experiment's own workload would adopt such a pod, and take it along when it is deleted.
+Status CheckAdoptsNothing(const Value& object, fixtures::Cluster& cluster) {
+  // The pods of a Deployment and of a Job have a label that no other pod has.
+  if (!OwnsPods(object) || object["kind"].AsString() == "Deployment" ||
+      (object["kind"].AsString() == "Job" && !object["spec"]["manualSelector"].AsBool())) {
+    return Status::Ok();
+  }
+  const auto pods = FetchList(cluster, client::kPods, std::string(object["metadata"]["namespace"].AsString("default")),
+                              {.label_selector = SelectorOf(object).ToString()});
+  for (const Value& pod : pods.ok() ? *pods : std::vector<Value>()) {
+    if (api::PodView(pod).ControllerOf() || pod["metadata"].Has("deletionTimestamp")) continue;
+    return {Code::kFailedPrecondition,
+            "the " + object["kind"].str() + " " + object["metadata"]["name"].str() +
+                " of spec.objects would adopt the pod " + client::KeyOf(pod) +
+                ", which would be deleted with it; change its selector, or add --allow-data-loss"};
+  }
+  return Status::Ok();
 }
 
 size_t UnavailableInRollout(const Value& workload, const std::string& kind, size_t pods) {
@@ -59,24 +95,34 @@ Result<std::vector<Value>> PodsOnNodes(const std::vector<std::string>& nodes, fi
   return std::vector<Value>(pods->items().begin(), pods->items().end());
 }
 
-// The patch or its reversal can replace the pods of a workload, and a taint can evict those of a node.
 Result<Replacement> ReplacedByPatch(const ObjectFault& fault, fixtures::Cluster& cluster) {
   const Value& spec = fault.patch["spec"];
-  if (fault.object["kind"].AsString() == "Node" && spec.Has("taints")) {
-    const auto pods = PodsOnNodes({fault.object["metadata"]["name"].str()}, cluster);
+  const std::string_view kind = fault.object["kind"].AsString();
+  if (kind == "Node") {
+    auto pods = PodsOnNodes({fault.object["metadata"]["name"].str()}, cluster);
     if (!pods.ok()) return pods.status();
+    // Only the DaemonSet controller removes a pod whose node no longer has its labels.
+    if (!spec.Has("taints")) std::erase_if(*pods, [](const Value& pod) { return !IsOwnedBy("DaemonSet", pod); });
     return Replacement{*pods};
   }
-  if (fault.object["apiVersion"].AsString() != "apps/v1" || !(spec.Has("template") || spec.Has("replicas")))
-    return Replacement();
-  const auto rollout = ReplacedByRollout(fault, cluster);
-  return rollout.ok() ? Replacement{rollout->pods} : rollout;
+  const auto ref = World(cluster).RefTo(fault.object);
+  const auto object = ref.ok() ? FetchObject(cluster, *ref) : ref.status();
+  if (!object.ok()) return object.status();
+  if (kind == "Pod") return Replacement{{*object}};
+  const auto pods = FetchList(cluster, client::kPods, ref->ns, {.label_selector = SelectorOf(*object).ToString()});
+  if (!pods.ok()) return pods.status();
+  const auto deletes = [](const Value& each) {
+    return each["persistentVolumeClaimRetentionPolicy"]["whenScaled"].AsString() == "Delete";
+  };
+  return Replacement{.pods = *pods,
+                     .deletes_claims = (spec.Has("replicas") || spec.Has("ordinals")) &&
+                                       (deletes(spec) || deletes((*object)["spec"]))};
 }
 
 Result<Replacement> ReplacedBy(const ObjectFault& fault, const Safety& safety, fixtures::Cluster& cluster) {
   using enum FaultKind;
   if (fault.kind == kRestartWorkload) return ReplacedByRollout(fault, cluster);
-  if (fault.kind == kChangeObject) return ReplacedByPatch(fault, cluster);
+  if (PatchMayReplacePods(fault)) return ReplacedByPatch(fault, cluster);
   if (fault.kind != kDeletePods && fault.kind != kEvictPods && !EmptiesNodes(fault)) return Replacement();
   const auto objects = AwaitList(cluster, fault.on_nodes() ? client::ObjectRef{client::kNodes, "", "", ""}
                                                            : client::ObjectRef{client::kPods, fault.ns, "", ""});
@@ -111,10 +157,14 @@ void AddDataNotes(const Replacement& replacement, bool is_drain, fixtures::Clust
   for (const Value& pod : replacement.pods) {
     const std::vector<std::string> own = EphemeralVolumesOf(pod);
     volumes.insert(own.begin(), own.end());
-    const std::vector<std::string> with_data = VolumesWithData(pod, contexts.Of(pod));
+    std::vector<std::string> with_data = VolumesWithData(pod, contexts.Of(pod));
+    for (const Value& volume : pod["spec"]["volumes"].items()) {
+      if (replacement.deletes_claims && volume.Has("persistentVolumeClaim"))
+        with_data.push_back(volume["name"].str() + " (whenScaled: Delete)");
+    }
     volumes_with_data.insert(with_data.begin(), with_data.end());
     if (!with_data.empty()) pods_with_data.push_back(client::KeyOf(pod));
-    has_only_memory |= IsOfStatefulSet(pod) && own.empty() && !HasPersistentVolume(pod);
+    has_only_memory |= IsOwnedBy("StatefulSet", pod) && own.empty() && !HasPersistentVolume(pod);
   }
   if (!volumes.empty() && !is_drain)
     harm.notes.push_back("a replaced pod loses the data of its volumes " + SomeOf({volumes.begin(), volumes.end()}));
@@ -149,6 +199,22 @@ void AddBudgetNotes(const Replacement& replacement, fixtures::Cluster& cluster, 
 
 }  // namespace
 
+// A field counts unless it is known to leave pods alone.
+bool PatchMayReplacePods(const ObjectFault& fault) {
+  if (fault.kind != FaultKind::kChangeObject) return false;
+  Value spec = fault.patch["spec"];
+  const Value& metadata = fault.patch["metadata"];
+  const std::string_view kind = fault.object["kind"].AsString();
+  if (kind == "Node") return spec.Has("taints") || metadata.Has("labels");
+  if (kind != "Pod" && !OwnsPods(fault.object)) return false;
+  for (const char* harmless : {"minReadySeconds", "progressDeadlineSeconds", "revisionHistoryLimit", "strategy"})
+    spec = spec.Without(harmless);
+  if (spec["paused"].AsBool()) spec = spec.Without("paused");
+  // A controller replaces what it no longer selects, and removes the surplus afterwards.
+  const bool is_selected = kind == "Pod" || kind == "ReplicaSet";
+  return !spec.empty() || metadata.Has("ownerReferences") || (is_selected && metadata.Has("labels"));
+}
+
 Result<Harm> ForeseeHarm(const PlannedBreak& fault, const Safety& safety, fixtures::Cluster& cluster) {
   Harm harm;
   if (!fault.object) return harm;
@@ -163,10 +229,18 @@ Result<Harm> ForeseeHarm(const PlannedBreak& fault, const Safety& safety, fixtur
 
 Status CheckDataLoss(const Experiment& experiment, fixtures::Cluster& cluster) {
   if (experiment.allows_data_loss || cluster.backend() != fixtures::Backend::kRemote) return Status::Ok();
+  for (const Value& object : experiment.objects) {
+    if (Status apart = CheckAdoptsNothing(object, cluster); !apart.ok()) return apart;
+  }
   for (const PlannedBreak& fault : experiment.faults) {
     const auto harm = ForeseeHarm(fault, experiment.safety.On(cluster.backend()), cluster);
-    // The fault itself needs the same permissions, so it cannot do what cannot be foreseen.
-    if (harm.status().code() == Code::kPermissionDenied) continue;
+    if (harm.status().code() == Code::kPermissionDenied) {
+      // Other faults need the same permissions, so they cannot do what cannot be foreseen.
+      if (!PatchMayReplacePods(*fault.object)) continue;
+      return {Code::kFailedPrecondition, fault.ToString() +
+                                             " may replace pods, and their volumes are unknown without the permission "
+                                             "to list pods; if losing their data is acceptable, add --allow-data-loss"};
+    }
     if (!harm.ok()) return harm.status();
     if (harm->lost_data.empty()) continue;
     return {Code::kFailedPrecondition,

@@ -13,6 +13,9 @@ struct Harm {
   std::string lost_data;  // "may destroy all data of ...", or empty if only scratch space is lost
 };
 
+// Whether it is a change-object whose patch, or its reversal, can end pods.
+bool PatchMayReplacePods(const ObjectFault& fault);
+
 // Only reads. A fault whose targets do not exist yet does no known harm.
 Result<Harm> ForeseeHarm(const PlannedBreak& fault, const Safety& safety, fixtures::Cluster& cluster);
 

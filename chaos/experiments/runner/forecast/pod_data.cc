@@ -117,11 +117,11 @@ PodContext PodContexts::Of(const Value& pod) {
   PodContext context;
   if (EphemeralVolumesOf(pod).empty()) return context;
   const api::PodView view(pod);
-  for (const Value& owner : pod["metadata"]["ownerReferences"].items()) {
-    if (!owner["controller"].AsBool() || owner["apiVersion"].AsString() != "apps/v1") continue;
-    const Value& found = Read("/apis/apps/v1/namespaces/" + std::string(view.Namespace()) + "/" +
-                              Lower(owner["kind"].AsString()) + "s/" + owner["name"].str());
-    if (found["metadata"]["uid"] == owner["uid"]) context.workload = found;
+  context.workload = ControllerOf(pod);
+  // A ReplicaSet gets its Deployment's annotations, but keeps them when they are removed there.
+  if (context.workload["kind"].AsString() == "ReplicaSet" && context.workload["metadata"].Has("ownerReferences")) {
+    context.workload =
+        context.workload.With({"metadata", "annotations"}, ControllerOf(context.workload)["metadata"]["annotations"]);
   }
   const bool needs_usage = !view.NodeName().empty() && VolumesWithData(pod, context).empty();
   if (!needs_usage) return context;
@@ -130,6 +130,16 @@ PodContext PodContexts::Of(const Value& pod) {
     if (each["podRef"]["uid"] == pod["metadata"]["uid"]) context.usage = each;
   }
   return context;
+}
+
+Value PodContexts::ControllerOf(const Value& object) {
+  for (const Value& owner : object["metadata"]["ownerReferences"].items()) {
+    if (!owner["controller"].AsBool() || owner["apiVersion"].AsString() != "apps/v1") continue;
+    const Value& found = Read("/apis/apps/v1/namespaces/" + object["metadata"]["namespace"].str() + "/" +
+                              Lower(owner["kind"].AsString()) + "s/" + owner["name"].str());
+    if (found["metadata"]["uid"] == owner["uid"]) return found;
+  }
+  return {};
 }
 
 const Value& PodContexts::Read(const std::string& path) {

@@ -14,7 +14,7 @@ inline constexpr char kScratchVolumes[] = "chaos.kubeproof/scratch-volumes";
 
 // Both may be null, if they cannot be read.
 struct PodContext {
-  api::Value workload = {};  // the pod's controller, or that controller's Deployment
+  api::Value workload = {};  // the pod's controller, with its Deployment's annotations, or that Deployment
   api::Value usage = {};     // the pod's entry in the kubelet's summary
 };
 
@@ -31,6 +31,7 @@ class PodContexts {
   PodContext Of(const api::Value& pod);
 
  private:
+  api::Value ControllerOf(const api::Value& object);
   const api::Value& Read(const std::string& path);
 
   fixtures::Cluster& cluster_;

@@ -166,6 +166,11 @@ Status TrafficPod::ReadLog() {
   if (pod.status().code() == Code::kNotFound) return {Code::kAborted, "it was deleted"};
   if (!pod.ok()) return pod.status();
   node_ = (*pod)["spec"]["nodeName"].str();
+  const auto containers = [](const Value& each) {
+    return each["spec"]["containers"].size() + each["spec"]["initContainers"].size();
+  };
+  is_in_mesh_ =
+      containers(*pod) > containers(manifest_) || (*pod)["metadata"]["annotations"].Has("ambient.istio.io/redirection");
   if (const std::string why = WhyPodIsNotReady(*pod); !why.empty()) {
     return {api::PodView(*pod).HasEnded() ? Code::kAborted : Code::kUnavailable, why};
   }

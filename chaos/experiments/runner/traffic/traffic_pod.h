@@ -24,6 +24,8 @@ class TrafficPod {
   const api::Value& manifest() const { return manifest_; }
   client::ObjectRef ref() const;
   const std::string& node() const { return node_; }
+  // Whether the cluster has given it a proxy, which completes its handshakes.
+  bool is_in_mesh() const { return is_in_mesh_; }
 
   // Creates the pod, and measures the baseline. kFailedPrecondition if that is too bad to judge any fault by the
   // objectives, or without any, by its failures. The caller deletes the pod.
@@ -61,6 +63,7 @@ class TrafficPod {
   const api::Value manifest_;
   const std::function<bool()> is_stopped_;
   std::string node_;
+  bool is_in_mesh_ = false;
   TrafficLog log_;
   // The start of the generator on the runner's clock. It is late by at most the time between two reads of the log.
   Time started_ = Time::max();
