@@ -88,7 +88,7 @@ int Dispatch(int argc, char** argv) {
   // The arguments of `python` are those of the interpreter.
   const bool wants_help = name == word && name != "python" && AsksForHelp(argc - next, argv + next);
   if (wants_help) return PrintHelp(argc - next, argv + next);
-  SetOwnCommand(std::string(name) + " " + (next + 1 < argc ? argv[next + 1] : ""));
+  SetOwnCommand({argv + next, argv + argc});
   if (JudgesForeignInput(argc - next, argv + next)) {
     HideCredentialsIn(std::vector<std::string>(argv + next, argv + argc));
     // These words are the names of files and namespaces, and numbers such as a seed.

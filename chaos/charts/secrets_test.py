@@ -165,6 +165,16 @@ class Experiments(Planted):
             return outputs
         self.check(run)
 
+    def test_the_patch_of_a_secret(self):
+        def run(text):
+            named = {"apiVersion": "v1", "kind": "Secret", "name": "db"}
+            experiment = thing("chaos.kubeproof/v1", "Experiment", "rotation", spec={
+                "objects": [secret()], "steadyState": [{"name": "a", "object": named, "expect": "!has(self.data)"}],
+                "faults": [{"fault": "change-object", "object": named, "patch": {"stringData": {"a": text}},
+                            "for": "1s"}]})
+            return self.outputs_of(1, "chaos", "run", self.write("rotation.yaml", experiment))
+        self.check(run)
+
 
 class Commands(Planted):
     def test_the_arguments_of_an_operator(self):

@@ -23,7 +23,7 @@ Result<RunDirectory> RunDirectory::Open(const std::string& path) {
   fs::create_directories(path, error);
   if (error) return Status(Code::kInvalidArgument, "cannot create " + path + ": " + error.message());
   if (access(path.c_str(), W_OK) != 0) return Status(Code::kInvalidArgument, "cannot write to " + path);
-  if (Status kept = cli::SetAsideOtherKind(path); !kept.ok()) return kept;
+  if (Status kept = cli::SetAsideOtherRun(path); !kept.ok()) return kept;
   for (const char* name : {"results.json", "junit.xml", "summary.md", "report.html"}) {
     if (Status removed = cli::RemoveReportFile(path + "/" + name); !removed.ok()) return removed;
   }

@@ -4,12 +4,14 @@
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
+#include <set>
 
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/secrets/redaction.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
+#include "reports/replay_command.h"
 #include "reports/runs/report_file.h"
 
 namespace kp::cli {
@@ -19,10 +21,17 @@ namespace fs = std::filesystem;
 
 constexpr char kEarlier[] = "earlier";
 constexpr size_t kNumberWidth = 4;
+constexpr int kHeadLines = 30;
 
-std::string& OwnKind() {
-  static auto* kind = new std::string;
-  return *kind;
+struct OwnRun {
+  std::vector<std::string> words;
+  std::string kind;
+  std::set<std::string> directories;  // that it has written to
+};
+
+OwnRun& Own() {
+  static auto* own = new OwnRun;
+  return *own;
 }
 
 // "hunt store" for "kubeproof hunt store --seed 1".
@@ -42,15 +51,28 @@ api::Value ReadJson(const fs::path& path) {
   return value.ok() ? *value : api::Value();
 }
 
-// A results.json can have megabytes, and has the command in one of its first lines.
-std::string KindIn(const fs::path& directory) {
+struct EarlierRun {
+  std::string kind;  // "" if there is none
+  std::string command = {};
+  bool has_failed = false;
+};
+
+// A results.json can have megabytes, and has the command and the verdict in its first lines.
+EarlierRun RunIn(const fs::path& directory) {
   std::ifstream results(IsOwnReportFile((directory / "results.json").string()) ? directory / "results.json" : "");
+  EarlierRun run;
   std::string line;
-  for (int number = 0; number < 30 && std::getline(results, line); ++number) {
-    std::string_view command = line;
-    if (ConsumePrefix(command, R"( "command": ")")) return KindOf(command);
+  for (int number = 0; number < kHeadLines && std::getline(results, line); ++number) {
+    std::string_view text = line;
+    if (ConsumePrefix(text, R"( "command": )")) {
+      const auto command = api::ParseJson(text.substr(0, text.rfind('"') + 1));
+      run.command = command.ok() ? command->str() : "";
+    }
+    run.has_failed |= text.starts_with(R"(  "outcome": "fail")");
   }
-  return KindOf(ReadJson(directory / "search.json")["options"].AsString());  // of a search that was killed
+  // A search that was killed has only its ledger.
+  run.kind = KindOf(run.command.empty() ? ReadJson(directory / "search.json")["options"].str() : run.command);
+  return run;
 }
 
 Status SetAside(const fs::path& directory, std::string kind) {
@@ -78,7 +100,9 @@ Status SetAside(const fs::path& directory, std::string kind) {
     }
   }
   for (const fs::path& file : files) {
-    if (!error) fs::rename(file, place / file.filename(), error);
+    if (error) break;
+    IsOwnInput(file.string()) ? fs::copy(file, place / file.filename(), fs::copy_options::recursive, error)
+                              : fs::rename(file, place / file.filename(), error);
   }
   if (error)
     return {Code::kPermissionDenied, "cannot keep the earlier run in " + directory.string() + ": " + error.message()};
@@ -89,21 +113,32 @@ Status SetAside(const fs::path& directory, std::string kind) {
 
 }  // namespace
 
-void SetOwnCommand(std::string_view command) { OwnKind() = KindOf(command); }
+void SetOwnCommand(const std::vector<std::string>& words) {
+  Own().words = words;
+  Own().kind = KindOf(Join(words, " "));
+}
 
-Status SetAsideOtherKind(const std::string& directory) {
-  const std::string kind = OwnKind().empty() ? "" : KindIn(directory);
-  return kind.empty() || kind == OwnKind() ? Status::Ok() : SetAside(directory, kind);
+bool IsOwnInput(const std::string& path) {
+  std::error_code absent;
+  return std::ranges::any_of(Own().words, [&](const std::string& word) { return fs::equivalent(word, path, absent); });
+}
+
+Status SetAsideOtherRun(const std::string& directory) {
+  const bool is_first_visit = Own().directories.insert(directory).second;
+  const EarlierRun run = Own().kind.empty() ? EarlierRun() : RunIn(directory);
+  const bool has_findings =
+      is_first_visit && run.has_failed && run.command != Redacted("kubeproof " + reports::ShellLine(Own().words));
+  return !run.kind.empty() && (run.kind != Own().kind || has_findings) ? SetAside(directory, run.kind) : Status::Ok();
 }
 
 Status SetAsideEarlierSearch(const std::string& directory, const std::string& settings, bool resumes) {
-  const std::string kind = KindIn(directory);
-  if (kind.empty() || kind != OwnKind()) return SetAsideOtherKind(directory);
+  const EarlierRun run = RunIn(directory);
+  if (run.kind.empty() || run.kind != Own().kind) return SetAsideOtherRun(directory);
+  Own().directories.insert(directory);
   const api::Value ledger = ReadJson(fs::path(directory) / "search.json");
-  const bool has_failed = !ledger["findings"].empty() ||
-                          ReadJson(fs::path(directory) / "results.json")["verdict"]["outcome"].AsString() == "fail";
+  const bool has_failed = run.has_failed || !ledger["findings"].empty();
   const bool is_another = !ledger.is_null() && Redacted(ledger["options"].AsString()) != Redacted(settings);
-  return (has_failed && !resumes) || is_another ? SetAside(directory, kind) : Status::Ok();
+  return (has_failed && !resumes) || is_another ? SetAside(directory, run.kind) : Status::Ok();
 }
 
 std::vector<std::string> RunsIn(const std::string& directory) {

@@ -10,11 +10,13 @@
 
 namespace kp::cli {
 
-// Names the command of this process, such as "hunt store --seed 1". Until then, no file is moved.
-void SetOwnCommand(std::string_view command);
+// Names the command of this process by the words after "kubeproof". Until then, no file is moved.
+void SetOwnCommand(const std::vector<std::string>& words);
+// Whether one of those words names this file.
+bool IsOwnInput(const std::string& path);
 
-// Moves the files of a run of another command.
-Status SetAsideOtherKind(const std::string& directory);
+// Moves the files of a run of another command, and those of a run that failed with other arguments.
+Status SetAsideOtherRun(const std::string& directory);
 
 // Also moves those of a search that has other settings, or that has failed and is not resumed.
 Status SetAsideEarlierSearch(const std::string& directory, const std::string& settings, bool resumes);

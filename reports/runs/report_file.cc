@@ -8,6 +8,7 @@
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/secrets/redaction.h"
 #include "properties/history/binary.h"
+#include "reports/runs/earlier_run.h"
 
 namespace kp::cli {
 namespace {
@@ -40,11 +41,13 @@ constexpr std::pair<std::string_view, std::string_view> kReportSignatures[] = {
     {"summary.md", "# kubeproof: "},
     {"verdicts.json", R"("checkers": [)"}};
 
+// The user may have edited a saved experiment before running it again.
 bool IsUsersFile(const fs::path& path) {
   std::error_code error;
   const auto has_name = [&](const auto& entry) { return path.filename() == entry.first; };
   return fs::is_regular_file(path, error) && !fs::is_empty(path, error) &&
-         std::ranges::any_of(kReportSignatures, has_name) && !IsOwnReportFile(path.string());
+         std::ranges::any_of(kReportSignatures, has_name) &&
+         (!IsOwnReportFile(path.string()) || (path.extension() == ".yaml" && IsOwnInput(path.string())));
 }
 
 }  // namespace

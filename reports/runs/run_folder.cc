@@ -39,7 +39,7 @@ Result<std::string> MakeRunFolder(const std::string& wanted, WallTime started, s
   if (!wanted.empty()) {
     fs::create_directories(wanted, error);
     if (error) return CannotWrite(wanted, error);
-    if (Status kept = SetAsideOtherKind(wanted); !kept.ok()) return kept;
+    if (Status kept = SetAsideOtherRun(wanted); !kept.ok()) return kept;
     return wanted;
   }
   fs::create_directories(kRuns, error);
@@ -71,7 +71,7 @@ Status WriteRecordedRun(const std::string& folder, const history::Recording& rec
   std::error_code error;
   fs::create_directories(folder, error);
   if (error) return CannotWrite(folder, error);
-  if (Status kept = SetAsideOtherKind(folder); !kept.ok()) return kept;
+  if (Status kept = SetAsideOtherRun(folder); !kept.ok()) return kept;
   for (const auto& [name, text] : reports::RunFiles(recording, judgements)) {
     if (Status status = WriteReportFile(folder + "/" + name, text); !status.ok()) return status;
   }

@@ -114,12 +114,14 @@ class Run(unittest.TestCase):
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web", "labels": {"app": "web"}},
                "spec": {"containers": [container]}}
         ready, runs = "self.status.containerStatuses[0].ready", "self.status.phase == 'Running'"
-        for expect, amount, code in (ready, "200ms", 0), (ready, "2s", 1), (runs, "200ms", 4):
-            probe = {"name": "a", "object": {"apiVersion": "v1", "kind": "Pod", "name": "web"}, "expect": expect}
+        other = {**pod, "metadata": {"name": "we"}}
+        for name, expect, amount, code in (("web", ready, "200ms", 0), ("web", ready, "2s", 1),
+                                           ("web", runs, "200ms", 4), ("we", ready, "200ms", 4)):
+            probe = {"name": "a", "object": {"apiVersion": "v1", "kind": "Pod", "name": name}, "expect": expect}
             fault = {"fault": "delay", "objects": {"selector": "app=web"}, "amount": amount, "for": "30s"}
             (self.directory / "delay.yaml").write_text(json.dumps({
                 "apiVersion": "chaos.kubeproof/v1", "kind": "Experiment", "metadata": {"name": "delay"},
-                "spec": {"objects": [pod], "steadyState": [probe], "faults": [fault]}}))
+                "spec": {"objects": [pod, other], "steadyState": [probe], "faults": [fault]}}))
             line = self.last_line(code, "chaos", "run", "delay.yaml")
             self.assertEqual("shows nothing about clients" in line, code == 0, line)
 
@@ -136,6 +138,19 @@ class Run(unittest.TestCase):
         self.assertIn("0003-run", self.kubeproof(1, *broken, "--resume").stderr)
         self.assertEqual(self.read("runs/hunt/search.json")["findings"], json.loads(found)["findings"])
         self.assertIn("kubeproof run", self.read("runs/hunt/earlier/0003-run/results.json")["command"])
+
+    def test_a_failed_run_and_an_edited_experiment_are_kept(self):
+        failing = ["--mutant", "replicaset-ignores-deletions", "chaos", "run", "pod-loss", "--out", "out"]
+        self.kubeproof(1, *failing)
+        self.assertNotIn("earlier", self.kubeproof(1, *failing).stderr)
+        saved = self.directory / "out/experiment.yaml"
+        edited = saved.read_text() + "# mine\n"
+        saved.write_text(edited)
+        self.kubeproof(1, *failing[:4], "out/experiment.yaml", "--out", "out")
+        self.assertIn(edited, [path.read_text() for path in saved.parent.glob("experiment.yaml*")])
+        self.kubeproof(0, "chaos", "run", "pod-loss", "--out", "out", "--seed=2")
+        self.assertEqual(self.read("out/earlier/0002-chaos-run/results.json")["verdict"]["outcome"], "fail")
+        self.assertFalse(saved.exists())
 
     def test_a_conversion_warns_about_a_model(self):
         history = Path(__file__).resolve().parents[3] / "fixtures/histories/stale-read.jsonl"

@@ -33,7 +33,7 @@ api::Value RedactedText(Session&, const std::string& text) { return cli::Redacte
 // The folder.
 api::Value WriteRun(Session&, const std::string& wanted, const std::string& json) {
   const reports::RunRecord run = Must(reports::ParseJson(json));
-  cli::SetOwnCommand(run.command);
+  cli::SetOwnCommand({"python"});
   const std::string folder = Must(cli::MakeRunFolder(wanted, run.started, cli::kLatestOfPython));
   Must(cli::WriteRun(folder, run));
   return folder;
@@ -50,7 +50,7 @@ api::Value WriteHistory(Session&, const std::string& folder, const api::Value& a
                         const std::shared_ptr<History>& history, const std::string& checker, const api::Value& valid,
                         const api::Value& details, const std::string& explanation) {
   using checkers::Valid;
-  cli::SetOwnCommand("python");
+  cli::SetOwnCommand({"python"});
   history::Recording recording = Must(history::FromHead(about));
   recording.events = history->events;
   const Valid known = valid.is_null() ? Valid::kUnknown : valid.AsBool() ? Valid::kTrue : Valid::kFalse;

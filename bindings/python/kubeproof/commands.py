@@ -9,6 +9,8 @@ import tempfile
 import time
 from typing import Callable, Mapping, Optional, Sequence, Union
 
+import _kubeproof
+
 from .errors import Error, TimedOut
 from .evidence import Tally
 
@@ -27,8 +29,9 @@ class CommandFailed(Error):
     def __init__(self, result: subprocess.CompletedProcess[str], where: str = ""):
         output = (result.stderr.strip() or result.stdout.strip())[-_MOST_OUTPUT:]
         output = output.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
-        super().__init__(f"`{shlex.join(result.args)}` exited with code {result.returncode}{where and ' in ' + where}"
-                         f"{output and ': ' + output}")
+        _kubeproof.hide_secrets(None, [str(word) for word in result.args])
+        super().__init__(_kubeproof.redacted(f"`{shlex.join(result.args)}` exited with code {result.returncode}"
+                                             f"{where and ' in ' + where}{output and ': ' + output}"))
         self.returncode = result.returncode
         self.stdout = result.stdout
         self.stderr = result.stderr
@@ -75,11 +78,12 @@ def run_command_while(command: Sequence[str], poll: Callable[[], None], *, envir
 def _prepare(command: Sequence[str]) -> None:
     if not shutil.which(command[0]):
         raise Error(f"{command[0]} is not installed, or is not on PATH")
+    _kubeproof.hide_secrets(None, [str(word) for word in command])
     Tally.note_command()
 
 
 def _timed_out(command: Sequence[str], within: float) -> TimedOut:
-    return TimedOut(f"`{shlex.join(command)}` did not exit within {within:g} s")
+    return TimedOut(_kubeproof.redacted(f"`{shlex.join(command)}` did not exit within {within:g} s"))
 
 
 def _result(command: Sequence[str], code: int, stdout: bytes, stderr: bytes) -> subprocess.CompletedProcess[str]:

@@ -12,6 +12,7 @@ import errno
 import functools
 import os
 import socket
+import tempfile
 import threading
 from contextlib import ExitStack, contextmanager, suppress
 from importlib.machinery import ExtensionFileLoader
@@ -58,12 +59,19 @@ def _library() -> Optional[ctypes.CDLL]:
     if not hasattr(ctypes.CDLL(None), "gnu_get_libc_version"):
         return None
     content = base64.b64decode(_kubeproof.routing_library())
-    # The descriptor stays open, because the dynamic linker would take another library at its path for this one.
-    with suppress(OSError), open(os.memfd_create("kubeproof-routing"), "wb", closefd=False) as file:
-        file.write(content)
-        file.flush()
-        return ctypes.CDLL(f"/proc/self/fd/{file.fileno()}")
+    # The file stays open, because the dynamic linker would take another library at its path for this one.
+    with suppress(OSError):
+        descriptor = os.memfd_create("kubeproof-routing") if hasattr(os, "memfd_create") else _unnamed_file()
+        with open(descriptor, "wb", closefd=False) as file:
+            file.write(content)
+        return ctypes.CDLL(f"/proc/self/fd/{descriptor}")
     return None
+
+
+def _unnamed_file() -> int:
+    """Pythons that were built for an old glibc lack `os.memfd_create`."""
+    with tempfile.TemporaryFile() as file:
+        return os.dup(file.fileno())
 
 
 def _then_routing(load: Callable[..., Any]) -> Callable[..., Any]:

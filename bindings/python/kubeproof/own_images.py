@@ -3,8 +3,11 @@ default registry, these names belong to whoever has registered them."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from typing import Any
+
+_OWN_IMAGE = re.compile(r"((index\.|registry-1\.)?docker\.io/)?kubeproof/")
 
 
 def pod_specs(value: Any) -> Iterator[dict[str, Any]]:
@@ -20,4 +23,4 @@ def own_containers(spec: dict[str, Any], named: str) -> list[dict[str, Any]]:
     """`named` is the image that the user has given as the one that nodes can pull."""
     return [container for kind in ("initContainers", "containers") for container in spec.get(kind) or []
             if isinstance(container, dict) and container.get("image") != named
-            and str(container.get("image")).removeprefix("docker.io/").startswith("kubeproof/")]
+            and _OWN_IMAGE.match(str(container.get("image")))]

@@ -6,6 +6,8 @@ import posixpath
 import shlex
 from typing import TYPE_CHECKING, Any, Iterable, Mapping
 
+import _kubeproof
+
 from .diagnosis import container_statuses, list_briefly
 from .errors import Unsupported
 from .objects import Object
@@ -47,7 +49,8 @@ def describe_unmodeled(item: Object) -> set[str]:
         words = [str(word) for field in ("command", "args") for word in container.get(field) or ()]
         programs = [posixpath.basename(word) for word in words[:2]] + ["", ""]
         if "kubeproof/testpod" not in image or programs[programs[0] == "testpod"] not in _MODELED:
-            command = " ".join(shlex.join(words).split())
+            _kubeproof.hide_secrets(None, words)
+            command = _kubeproof.redacted(" ".join(shlex.join(words).split()))
             described.add(f"container {container.get('name')}, image {image}"
                           + (command and f", command {command:.80}{'...' if len(command) > 80 else ''}"))
     return described

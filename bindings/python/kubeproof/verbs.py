@@ -9,6 +9,8 @@ import tempfile
 from pathlib import Path
 from typing import TYPE_CHECKING, Callable, Sequence, Union
 
+import _kubeproof
+
 from .commands import run_command
 from .containers import Word
 from .errors import Unsupported
@@ -78,6 +80,7 @@ class Verbs(Requests, Forwarding):
         Backends: sim, process, remote
         """
         words = [str(word) for word in arguments]
+        _kubeproof.hide_secrets(None, words)
         if self._cluster.backend == "sim":
             return self._simulated_helm.run(words, within)
         # Variables such as HELM_KUBEAPISERVER would lead Helm to another cluster.
