@@ -114,7 +114,9 @@ def main() -> int:
         history = History(options.root, options.since)
         record = records.read(options.record) if options.record.exists() else {}
         if options.merge:
-            record = records.merged([record, *map(records.read, options.merge)])
+            added = list(map(records.read, options.merge))  # each lists all cases, so the others no longer exist
+            record = {case: result for case, result in records.merged([record, *added]).items()
+                      if any(case in each for each in added)}
             records.write(options.record, record)
         if not (options.merge or options.status):
             return run(options, record, history)

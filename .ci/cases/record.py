@@ -79,8 +79,8 @@ class History:
     def is_modified(self) -> bool:
         return self.git("status", "--porcelain", "--", ".", f":!{COMMITTED}") != (True, "")
 
-    def current(self) -> str:
-        return (self.git("rev-parse", "--short=10", "HEAD")[1] or "unknown") + MODIFIED * self.is_modified()
+    def current(self, built: str) -> str:
+        return (self.git("rev-parse", "--short=10", built)[1] or "unknown") + MODIFIED * self.is_modified()
 
     def _counts(self, commit: str) -> bool:
         if commit.endswith(MODIFIED) or not commit.isalnum():

@@ -1,5 +1,6 @@
 """Runs suites side by side as ctest would, and records each result as soon as it is known."""
 
+import os
 import signal
 import time
 from collections.abc import Iterable
@@ -16,7 +17,7 @@ class Schedule:
     def __init__(self, build: Path, path: Path, record: Record, history: History, slots: int, deadline: float) -> None:
         self.build, self.path, self.record, self.history = build, path, record, history
         self.slots, self.deadline = slots, deadline
-        self.commit = history.current()
+        self.commit = history.current(os.environ.pop("KP_BUILT_COMMIT", "") or "HEAD")
         self.running: list[Run] = []
         self.outcomes: dict[str, str] = {}
 

@@ -15,6 +15,7 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
         with:
+          fetch-depth: 0  # the record of the tests names an earlier commit
           persist-credentials: false
       - run: .ci/release build package --tag "$GITHUB_REF_NAME" --repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - uses: actions/upload-artifact@v7

@@ -91,7 +91,7 @@ class Searcher {
       if (status.ok()) status = saved;
     }
     progress_.unexamined = static_cast<int>(left.size());
-    progress_.idle = evidence_.IdleScenarios(scenarios_);
+    progress_.idle = evidence_.IdleScenarios(options_.focus.empty() ? scenarios_ : options_.focus);
     if (derived_)
       std::tie(coverage_.covered_pairs, coverage_.possible_pairs) =
           std::pair(derived_->covered_pairs(), derived_->possible_pairs());

@@ -47,6 +47,11 @@ void SeedEvidence::NeedOperations(reports::Claim& claim) const {
   }
   if (total_.overlapped == 0) {
     claim.Limit("no operations overlapped, so no race could show; raise --rate for that");
+    // Even a run without any time has the workload's first writes and last reads.
+    constexpr int64_t kFewestSequential = 10;
+    const bool had_fault = std::ranges::any_of(total_.effects, [](const auto& each) { return each.second > 0; });
+    if (!had_fault && total_.succeeded < kFewestSequential * valid_runs_)
+      claim.Doubt("0 operations overlapped, and too few ran for a sequential test; raise --rate or --duration");
     return;
   }
   claim.Needs("operations overlapped another", {.count = total_.overlapped, .one = "operation overlapped another"});

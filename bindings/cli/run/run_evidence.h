@@ -2,7 +2,7 @@
 //
 // Operations must have succeeded, and each fault that the user named must have had an effect with at least one seed.
 // With --nemesis swarm, one effect of any fault is enough. Without --nemesis, none is needed. A history without
-// overlapping operations passes with that limit.
+// overlapping operations passes with that limit, unless it has hardly any.
 #pragma once
 
 #include <optional>

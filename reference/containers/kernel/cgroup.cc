@@ -162,9 +162,7 @@ std::vector<CgroupHierarchy> FindHierarchies() {
 std::vector<CgroupHierarchy> FindWritableHierarchies() {
   std::vector<CgroupHierarchy> hierarchies = FindHierarchies();
   std::erase_if(hierarchies, [](const CgroupHierarchy& hierarchy) {
-    Cgroup probe({hierarchy}, "kubeproof-probe-" + std::to_string(getpid()));
-    const bool writable = probe.Create().ok();
-    return !probe.Remove().ok() || !writable;
+    return !Cgroup({hierarchy}, "kubeproof-probe-" + std::to_string(getpid())).Probe().ok();
   });
   return hierarchies;
 }
@@ -207,6 +205,10 @@ Status Cgroup::Probe() const {
     if (mkdir(folder.c_str(), 0755) != 0) return SystemError("make group " + folder);
     if (rmdir(folder.c_str()) != 0) return SystemError("remove group " + folder);
     if (Status movable = CheckMovable(hierarchy, ProcessesInTheWay(hierarchy)); !movable.ok()) return movable;
+    if (const auto type = ReadFile(hierarchy.folder + "/cgroup.type"); type.ok() && Trim(*type) != "domain") {
+      return {Code::kFailedPrecondition,
+              hierarchy.folder + " has the type " + Quote(Trim(*type)) + ", and needs \"domain\""};
+    }
   }
   return Status::Ok();
 }

@@ -63,7 +63,8 @@ class TestNetwork {
     const int eth0 = *inside.IndexOf("eth0");
     CHECK(inside.BringUp(1).ok() && inside.AddAddress(eth0, address, whole).ok() && inside.BringUp(eth0).ok());
     CHECK(inside.AddRoute(SubnetOf(node) + "1", whole, "", eth0).ok());
-    CHECK(inside.AddRoute("", 0, SubnetOf(node) + "1", eth0).ok());
+    const Status routed = inside.AddRoute("", 0, SubnetOf(node) + "1", eth0);
+    CHECK(routed.ok()) << routed.ToString();
     CHECK(containers::WriteSetting("/proc/sys/net/ipv4/conf/all/accept_redirects", "0").ok());
     CHECK(containers::WriteSetting("/proc/sys/net/ipv4/conf/eth0/accept_redirects", "0").ok());
     SolicitOften("eth0");
