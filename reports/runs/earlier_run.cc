@@ -34,6 +34,12 @@ OwnRun& Own() {
   return *own;
 }
 
+// Afterwards, the files there are this run's own.
+bool IsFirstVisit(const std::string& directory) {
+  std::error_code ignored;
+  return Own().directories.insert((fs::absolute(directory, ignored) / "").lexically_normal().string()).second;
+}
+
 // "hunt store" for "kubeproof hunt store --seed 1".
 std::string KindOf(std::string_view command) {
   ConsumePrefix(command, "kubeproof ");
@@ -124,17 +130,16 @@ bool IsOwnInput(const std::string& path) {
 }
 
 Status SetAsideOtherRun(const std::string& directory) {
-  const bool is_first_visit = Own().directories.insert(directory).second;
-  const EarlierRun run = Own().kind.empty() ? EarlierRun() : RunIn(directory);
-  const bool has_findings =
-      is_first_visit && run.has_failed && run.command != Redacted("kubeproof " + reports::ShellLine(Own().words));
+  if (Own().kind.empty() || !IsFirstVisit(directory)) return Status::Ok();
+  const EarlierRun run = RunIn(directory);
+  const bool has_findings = run.has_failed && run.command != Redacted("kubeproof " + reports::ShellLine(Own().words));
   return !run.kind.empty() && (run.kind != Own().kind || has_findings) ? SetAside(directory, run.kind) : Status::Ok();
 }
 
 Status SetAsideEarlierSearch(const std::string& directory, const std::string& settings, bool resumes) {
   const EarlierRun run = RunIn(directory);
   if (run.kind.empty() || run.kind != Own().kind) return SetAsideOtherRun(directory);
-  Own().directories.insert(directory);
+  if (!IsFirstVisit(directory)) return Status::Ok();
   const api::Value ledger = ReadJson(fs::path(directory) / "search.json");
   const bool has_failed = run.has_failed || !ledger["findings"].empty();
   const bool is_another = !ledger.is_null() && Redacted(ledger["options"].AsString()) != Redacted(settings);

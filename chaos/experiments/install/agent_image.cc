@@ -1,3 +1,4 @@
+// tidy: allow-file file, because the binary is copied outside of any cluster
 #include "chaos/experiments/install/agent_image.h"
 
 #include <link.h>
