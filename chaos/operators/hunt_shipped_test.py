@@ -11,6 +11,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from harness.cases import unittest_main
 from harness.script import argument_parser, not_run
 
 PROJECT = Path(__file__).resolve().parent / "samples/project"
@@ -128,4 +129,4 @@ if __name__ == "__main__":
     program = os.path.abspath(options.kubeproof)
     if subprocess.run(["unshare", "--map-root-user", "--mount", "--net", "true"], check=False).returncode != 0:
         not_run("this machine allows no namespaces")
-    unittest.main(argv=[sys.argv[0], *rest])
+    unittest_main(rest)

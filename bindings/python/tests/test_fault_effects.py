@@ -62,13 +62,16 @@ def test_outside_of_a_run_probes_count_if_the_pod_reacts(sim):
 
 
 @pytest.mark.kubeproof(nodes=1, members=1)
-@pytest.mark.parametrize("fault, fields, outcome", [("delay", {"amount": 0.01}, "inconclusive"),
-                                                    ("partition", {}, "pass")])
-def test_in_an_experiment_probes_count_if_the_pod_reacts(sim, fault, fields, outcome):
+@pytest.mark.parametrize("fault, fields, expect, outcome, says", [
+    ("delay", {"amount": 0.01}, "self.spec.replicas == 3", "inconclusive", True),
+    ("delay", {"amount": 0.01}, "self.status.availableReplicas >= 2", "pass", False),
+    ("partition", {}, "self.spec.replicas == 3", "pass", False)])
+def test_in_an_experiment_probes_count_if_the_pod_reacts_or_they_are_the_subject(sim, fault, fields, expect, outcome,
+                                                                                 says):
     deploy(sim)
-    experiment = kp.Experiment("web").probe("two", "deployment/web", expect="self.status.availableReplicas >= 2")
+    experiment = kp.Experiment("web").probe("steady", "deployment/web", expect=expect)
     result = experiment.fault(fault, kp.pods("app=web", count=1), lasting=6, **fields).run(sim)
-    assert result.outcome == outcome and (ONLY_PROBES in result.explain()) is not bool(result), result.explain()
+    assert result.outcome == outcome and (ONLY_PROBES in result.explain()) is says, result.explain()
 
 
 @needs_root

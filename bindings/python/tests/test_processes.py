@@ -10,6 +10,7 @@ from urllib.request import urlopen
 
 import pytest
 
+import _kubeproof
 import kubeproof as kp
 
 HERE = __file__.rsplit("/", 1)[0]
@@ -110,7 +111,7 @@ def test_a_store_of_processes_is_broken_and_judged(etcd):
 def test_a_store_without_a_network_of_its_own_can_still_be_killed(tmp_path, monkeypatch):
     program = tmp_path / "kubeproof"
     program.write_text("#!/bin/sh\nexec unshare --mount sh -c 'mount -t tmpfs none /dev/net && exec \"$0\" \"$@\"' "
-                       f"{os.environ['KUBEPROOF_PROGRAM']} \"$@\"\n")
+                       f"{_kubeproof.find_program()} \"$@\"\n")
     program.chmod(0o755)
     monkeypatch.setenv("KUBEPROOF_PROGRAM", str(program))
     with kp.start_store(members=2) as cluster:

@@ -197,6 +197,8 @@ Status Netlink::AddRoute(const std::string& network, int prefix, const std::stri
   message.rtm_protocol = RTPROT_BOOT;
   message.rtm_scope = gateway.empty() ? RT_SCOPE_LINK : RT_SCOPE_UNIVERSE;
   message.rtm_type = RTN_UNICAST;
+  // Right after a link has come up, the kernel's own search for a route to an IPv6 gateway sometimes fails.
+  if (network.empty() && message.rtm_family == AF_INET6) message.rtm_flags = RTNH_F_ONLINK;
   NetlinkRequest request(RTM_NEWROUTE, kCreate, message);
   for (const auto& [type, address] : {std::pair(RTA_DST, network), std::pair(RTA_GATEWAY, gateway)}) {
     if (address.empty()) continue;
