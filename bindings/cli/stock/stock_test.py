@@ -240,7 +240,7 @@ class Commands(Stock):
                                                   script))
 
     def test_the_oldest_supported_release_accepts_the_agents(self):
-        script = (f"{program} agent install --image example.com/kubeproof:1 --kubeconfig $KUBECONFIG --timeout 5s; "
+        script = (f"{program} agent install --image kubeproof:1 --load true --kubeconfig $KUBECONFIG --timeout 5s; "
                   "kubectl get daemonsets --all-namespaces -o yaml")
         self.assertIn("container.apparmor.security.beta.kubernetes.io/agent: unconfined",
                       self.kubeproof("up", "--kubernetes", "1.29.4", "--", "sh", "-c", script))
