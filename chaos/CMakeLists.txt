@@ -51,6 +51,11 @@ kp_script_test(agent/containerd agent/containerd_test.py COST 60)
 # A node is one cgroup, so under load a whole control plane gets the CPU share of one process. Experiments would report
 # the resulting timeouts as outages.
 kp_script_test(chaos/kubeadm kubeadm/kubeadm_test.py CASES ALONE PEERS TIMEOUT 10800)
+# The oldest supported release, with one case for each of the agent's mechanisms and for each way to run an experiment.
+kp_script_test(chaos/kubeadm/oldest kubeadm/kubeadm_test.py CASES ALONE PEERS TIMEOUT 2400
+               ARGUMENTS --kubeproof ${KP_PROGRAM} --release 1.29.4 install/* object/drain api/conflict audit/pods/one-replica
+                         fault/pod/pause fault/pod/partition fault/pod/memory fault/pod/full-disk fault/pod/http-error
+                         fault/pod/syscall-error fault/node/loss fault/kubelet/pause workload/redis-data-loss)
 kp_script_test(chaos/workloads kubeadm/bundled_test.py CASES ALONE PEERS TIMEOUT 3600)
 if(KP_SHIPPED AND KP_X86_64)
   kp_script_test(chaos/cgroup-v2 systemd/privileged_container.py BUSY PEERS TIMEOUT 2400)

@@ -12,7 +12,7 @@ sys.dont_write_bytecode = True
 from case_runner import add_selection, run_cases, selected  # noqa: E402
 from harness.cases import conclude  # noqa: E402
 from harness.script import not_run  # noqa: E402
-from shared_cluster import Case, existing_cluster, missing_peers, new_cluster  # noqa: E402
+from shared_cluster import RELEASE, Case, existing_cluster, missing_peers, new_cluster  # noqa: E402
 
 MODULES = {path.stem.removesuffix("_cases"): importlib.import_module(path.stem)
            for path in sorted(Path(__file__).parent.glob("*_cases.py"))}
@@ -26,6 +26,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--kubeproof", required=True, type=Path)
     parser.add_argument("--cluster", type=Path, metavar="DIRECTORY", help="use this running cluster and its agents")
+    parser.add_argument("--release", default=RELEASE, help=f"one that conda-forge has (default: {RELEASE})")
     add_selection(parser, "fault/pod/*")
     options = parser.parse_args()
     cases = selected(parser, options.patterns, all_cases())
@@ -36,7 +37,8 @@ def main() -> int:
         not_run(f"a kubeadm cluster needs {', '.join(missing)}")
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     program = options.kubeproof.resolve()
-    with existing_cluster(options.cluster.resolve(), program) if options.cluster else new_cluster(program) as cluster:
+    with (existing_cluster(options.cluster.resolve(), program) if options.cluster
+          else new_cluster(program, options.release)) as cluster:
         results: list[str] = []
         for prefix, names in itertools.groupby(cases, lambda name: name.partition("/")[0]):
             at_once = getattr(MODULES[prefix], "AT_ONCE", 1)

@@ -101,13 +101,13 @@ def existing_cluster(directory: Path, program: Path) -> Iterator[Cluster]:
 
 
 @contextlib.contextmanager
-def new_cluster(program: Path) -> Iterator[Cluster]:
+def new_cluster(program: Path, version: str) -> Iterator[Cluster]:
     """Starts a cluster with agents, and with the images busybox and kubeproof/testpod."""
     with tempfile.TemporaryDirectory(prefix="kubeproof-kubeadm-") as scratch:
         cluster = Cluster(Path(scratch, f"chaos{os.getpid()}"), program, Path(scratch))
         release = Path(scratch, "release")
         output_of("micromamba", "create", "--quiet", "--yes", "--prefix", release, "--channel", "conda-forge",
-                  f"kubernetes-server={RELEASE}", f"kubernetes-client={RELEASE}", "coredns")
+                  f"kubernetes-server={version}", f"kubernetes-client={version}", "coredns")
         try:
             output_of("env", *map("=".join, SETTINGS.items()), FIXTURE / "cluster", "up", cluster.directory,
                       release / "bin", str(shutil.which("etcd")), release / "bin/coredns", timeout_s=1200)
