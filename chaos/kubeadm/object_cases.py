@@ -4,7 +4,7 @@ import dataclasses
 import functools
 from collections.abc import Callable
 
-from running_experiment import running
+from running_experiment import running, write_experiment
 from shared_cluster import Case, Cluster, Json, wait_until
 
 
@@ -103,5 +103,47 @@ def check_deleted_object(cluster: Cluster) -> None:
             run.interrupt()
 
 
+def check_reverted_secret(cluster: Cluster) -> None:
+    """The API server moves stringData to data, which the patch does not name."""
+    with cluster.namespace("objects") as namespace:
+        def data() -> Json:
+            return dict(cluster.get("secret", "victim", "-n", namespace)["data"])
+
+        kind: Json = {"apiVersion": "v1", "kind": "Secret"}
+        cluster.apply(namespace, kind | {"metadata": {"name": "victim"}, "stringData": {"a": "old"}})
+        before = data()
+        fault = {"fault": "change-object", "object": kind | {"name": "victim"}, "for": "5m",
+                 "patch": {"stringData": {"a": "new", "b": "added"}}}
+        with running(cluster, {"namespace": namespace, "faults": [fault]}) as run:
+            run.wait_until("the Secret is changed", lambda: data() != before)
+            run.interrupt()
+        assert data() == before
+
+
+def check_guarded_data(cluster: Cluster) -> None:
+    """Only the kubelet's summary shows that this volume is not scratch space."""
+    with cluster.namespace("objects") as namespace:
+        victim = Workload(cluster, namespace, "victim", "node-1")
+        manifest = victim.manifest()
+        pod = manifest["spec"]["template"]["spec"]
+        pod["volumes"] = [{"name": "files", "emptyDir": {}}]
+        pod["containers"][0] |= {"volumeMounts": [{"name": "files", "mountPath": "/tmp"}],
+                                 "command": ["sh", "-c", "head -c 3000000 /dev/urandom > /tmp/a; exec sleep 3600"]}
+        cluster.apply(namespace, manifest)
+        victim.first_pods = wait_until("the pod is ready", victim.ready_pods)
+        spec = {"namespace": namespace, "faults": [{"fault": "delete-pods"} | PODS]}
+        path = write_experiment(cluster, spec)
+        wait_until("the plan warns", lambda: "may destroy all data" in cluster.kubeproof("chaos", "plan", path).stdout,
+                   240, 3)
+        with running(cluster, spec) as run:
+            run.expect_exit(2)
+        assert not victim.was_replaced()
+        with running(cluster, spec, "--allow-data-loss") as run:
+            run.expect_exit(0)
+        wait_until("the pod is replaced", victim.was_replaced)
+
+
 CASES: dict[str, Case] = {name: functools.partial(check_fault, name) for name in ROWS}
 CASES["delete-object"] = check_deleted_object
+CASES["reverted-secret"] = check_reverted_secret
+CASES["guarded-data"] = check_guarded_data

@@ -77,6 +77,12 @@ class Install(ChaosCase):
                         {"metadata": {"name": "a", "labels": {"chaos.kubeproof/run": "a"}}})
         self.assertIn("an experiment is using the agents", self.expect(3, "agent", "uninstall", cluster))
         self.admin.call(f"/api/v1{AGENTS}/configmaps/a", method="DELETE")
+        claims = f"/api/v1{AGENTS}/persistentvolumeclaims"
+        self.admin.call(claims, {"metadata": {"name": "mine"}, "spec": {
+            "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Mi"}}}})
+        self.assertIn("PersistentVolumeClaim mine", self.expect(3, "agent", "uninstall", cluster))
+        self.admin.call(claims + "/mine", method="DELETE")
+        self.assertTrue(wait_until(lambda: not self.admin.call(claims)["items"], 60))
         self.expect(0, "agent", "uninstall", cluster)
         self.assertNotIn("kubeproof-agents", json.dumps(self.admin.call("/api/v1/namespaces")))
 

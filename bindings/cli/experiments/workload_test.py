@@ -208,6 +208,37 @@ class Workloads(ChaosCase):
             "template": {"metadata": {"labels": {"part": "bare"}}, "spec": scratch}}}
         self.assertIn("would adopt the pod shop/bare", run(2, *harmless, objects=[adopter]))
 
+        self.admin.call(CORE + "persistentvolumeclaims", {**claim, "metadata": {"name": "a-own-0"}})
+        spec = {"selector": {"matchLabels": {"part": "own"}}, "replicas": 0,
+                "template": {"metadata": {"labels": {"part": "own"}}, "spec": scratch}}
+        for name, policy, code in ("own", "Delete", 2), ("own", "Retain", 0), ("ow", "Delete", 0):
+            stateful = {**adopter, "kind": "StatefulSet", "metadata": {"name": name}, "spec": {
+                **spec, "volumeClaimTemplates": [claim],
+                "persistentVolumeClaimRetentionPolicy": {"whenDeleted": policy}}}
+            said = run(code, *harmless, objects=[stateful])
+            self.assertEqual("would adopt the PersistentVolumeClaim shop/a-own-0" in said, code == 2, said)
+        self.admin.call(APPS + "replicasets", {"metadata": {"name": "left", "labels": {"part": "own"}}, "spec": spec})
+        self.addCleanup(self.admin.call, APPS + "replicasets/left", method="DELETE")
+        self.assertIn("would adopt the ReplicaSet shop/left",
+                      run(2, *harmless, objects=[{**adopter, "kind": "Deployment", "spec": spec}]))
+
+    def test_a_patch_is_reverted_whatever_the_server_makes_of_it(self) -> None:
+        self.admin.call(CORE + "secrets", {"metadata": {"name": "patched"}, "stringData": {"a": "old"}})
+        self.admin.call(CORE + "services", {"metadata": {"name": "patched"}, "spec": {"ports": [{"port": 80}]}})
+        owner = {"apiVersion": "v1", "kind": "ConfigMap", "name": "gone", "uid": "1"}
+        for kind, patch, code in (("Secret", {"stringData": {"a": "new", "b": "added"}}, 0),
+                                  ("Service", {"spec": {"type": "NodePort"}}, 0),
+                                  ("Secret", {"immutable": True}, 2),
+                                  ("Secret", {"metadata": {"ownerReferences": [owner]}}, 2)):
+            with self.subTest(patch=patch):
+                path = f"{CORE}{kind.lower()}s/patched"
+                before = self.admin.call(path)
+                fault = {"fault": "change-object", "object": {"apiVersion": "v1", "kind": kind, "name": "patched"},
+                         "patch": patch, "for": "100ms"}
+                file = self.write("patch", steadyState=[{"name": "a", "path": "/readyz"}], faults=[fault])
+                self.expect(code, "run", file, "--allow-disruptive")
+                self.assertEqual({**self.admin.call(path), "metadata": None}, {**before, "metadata": None})
+
     def test_an_audit_takes_no_pod_away_if_a_new_one_lacks_its_secret(self) -> None:
         self.admin.call(CORE + "secrets", {"metadata": {"name": "login"}, "stringData": {"user": "a"}})
         variable = {"name": "A", "valueFrom": {"secretKeyRef": {"name": "login", "key": "user"}}}

@@ -198,6 +198,13 @@ Status RemoveAgents(fixtures::Cluster& cluster, Duration timeout) {
     return {Code::kFailedPrecondition,
             "an experiment is using the agents: end it with `kubeproof chaos stop` or `kubeproof chaos clean`"};
   }
+  // kubeproof creates none there.
+  const auto claims = FetchList(cluster, client::kPersistentVolumeClaims, kAgentNamespace);
+  if (claims.ok() && !claims->empty()) {
+    return {Code::kFailedPrecondition,
+            "deleting the namespace " + std::string(kAgentNamespace) + " would delete the PersistentVolumeClaim " +
+                claims->front()["metadata"]["name"].str() + "; delete that claim first, or only the DaemonSet"};
+  }
   const client::ObjectRef ns = {client::kNamespaces, "", kAgentNamespace, ""};
   const auto deleted =
       AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Delete(ns, {}, std::move(done)); });

@@ -18,7 +18,7 @@ namespace {
 constexpr char kNoImage[] = "registry.invalid/missing";
 constexpr int kMostConflicts = 10;
 
-using Rewriting = std::function<Result<Value>(const Value& object)>;
+using Rewriting = std::function<void(const Value& object, const Completion<Result<Value>>& wanted)>;
 
 Status EditError(const api::ApiStatus& error) {
   const Code code = error.code() == 404  ? Code::kNotFound
@@ -33,16 +33,27 @@ Value WithoutBookkeeping(const Value& object) {
   return object.With("metadata", metadata.Without("resourceVersion").Without("generation").Without("managedFields"));
 }
 
+// An empty map of annotations is kept, so that the patch does not remove those that others add meanwhile.
+Value PatchBack(const Value& stored, const Value& original) {
+  const auto content = [](const Value& object) {
+    const Value plain = WithoutBookkeeping(object).Without("status");
+    return plain["metadata"].Has("annotations") ? plain : plain.With({"metadata", "annotations"}, Value::EmptyObject());
+  };
+  return api::DiffMergePatch(content(stored), content(original));
+}
+
+// The server refuses it if somebody else has written since `object` was read.
+Value PatchBetween(const Value& object, const Value& wanted) {
+  return api::DiffMergePatch(object, wanted)
+      .With({"metadata", "resourceVersion"}, object["metadata"]["resourceVersion"]);
+}
+
 // Reads and writes until nobody else has written in between.
 void Rewrite(client::KubeClient& client, const client::ObjectRef& ref, const Rewriting& change, int attempts,
              const Completion<Status>& done) {
   client.Get(ref, [=, &client](const ApiResult<Value>& object) {
     if (!object.ok()) return done(EditError(object.error()));
-    const Result<Value> wanted = change(*object);
-    if (!wanted.ok() || *wanted == *object) return done(wanted.status());
-    const Value patch = api::DiffMergePatch(*object, *wanted)
-                            .With({"metadata", "resourceVersion"}, (*object)["metadata"]["resourceVersion"]);
-    client.Patch(ref, client::PatchType::kMerge, patch, {}, [=, &client](const ApiResult<Value>& written) {
+    const auto judge = [=, &client](const ApiResult<Value>& written) {
       // The server drops unknown fields and a status, and a webhook may set a field back.
       const bool is_dropped = written.ok() && (*written)["metadata"]["annotations"].Has(kUndoAnnotation) &&
                               WithoutBookkeeping(*written) == WithoutBookkeeping(*object);
@@ -51,6 +62,10 @@ void Rewrite(client::KubeClient& client, const client::ObjectRef& ref, const Rew
       if (written.ok()) return done(Status::Ok());
       if (written.error().code() == 409 && attempts > 1) return Rewrite(client, ref, change, attempts - 1, done);
       done(EditError(written.error()));
+    };
+    change(*object, [=, &client](const Result<Value>& wanted) {
+      if (!wanted.ok() || *wanted == *object) return done(wanted.status());
+      client.Patch(ref, client::PatchType::kMerge, PatchBetween(*object, *wanted), {}, judge);
     });
   });
 }
@@ -85,15 +100,27 @@ Value Untainted(const Value& node) {
 
 void EditObject(client::KubeClient& client, const client::ObjectRef& ref, const ObjectFault& fault,
                 const std::string& owner, const Completion<Status>& done) {
-  const Rewriting edit = [fault, owner, name = ref.name](const Value& object) -> Result<Value> {
+  const Rewriting edit = [=, &client](const Value& object, const Completion<Result<Value>>& wanted) {
     if (!UndoNoteOf(object).is_null()) {
-      return Status(Code::kAlreadyExists, name + " is changed by another fault: see its annotation " + kUndoAnnotation);
+      return wanted(Status(Code::kAlreadyExists,
+                           ref.name + " is changed by another fault: see its annotation " + kUndoAnnotation));
     }
     const Value edited = Edited(object, fault);
-    if (edited == object) return Status(Code::kFailedPrecondition, "the patch does not change " + name);
-    const Value back = fault.kind == FaultKind::kTaint ? Value() : api::DiffMergePatch(edited, object);
-    return edited.With({"metadata", "annotations", kUndoAnnotation},
-                       api::ToJson(api::Obj({{"by", owner}, {"patch", back}})));
+    if (edited == object) return wanted(Status(Code::kFailedPrecondition, "the patch does not change " + ref.name));
+    const auto note = [=](const Value& back) {
+      wanted(edited.With({"metadata", "annotations", kUndoAnnotation},
+                         api::ToJson(api::Obj({{"by", owner}, {"patch", back}}))));
+    };
+    if (fault.kind == FaultKind::kTaint) return note(Value());
+    if (fault.kind == FaultKind::kFailPods) return note(api::DiffMergePatch(edited, object));
+    // The server may change other fields than those of the patch. For example, stringData overwrites data.
+    client.Patch(ref, client::PatchType::kMerge, PatchBetween(object, edited), {.dry_run = true},
+                 [=](const ApiResult<Value>& stored) {
+                   if (stored.ok()) return note(PatchBack(*stored, object));
+                   // The real write meets the same conflict, and is then repeated.
+                   if (stored.error().code() == 409) return note(api::DiffMergePatch(edited, object));
+                   wanted(EditError(stored.error()));
+                 });
   };
   Rewrite(client, ref, edit, kMostConflicts, done);
 }
@@ -104,11 +131,11 @@ bool IsEditedBy(const Value& object, const std::string& owner) {
 
 void UndoEdit(client::KubeClient& client, const client::ObjectRef& ref, const std::string& owner,
               Completion<Status> done) {
-  const Rewriting undo = [owner](const Value& object) -> Result<Value> {
-    if (!IsEditedBy(object, owner)) return object;
+  const Rewriting undo = [owner](const Value& object, const Completion<Result<Value>>& wanted) {
+    if (!IsEditedBy(object, owner)) return wanted(object);
     const Value back = UndoNoteOf(object)["patch"];
     const Value restored = back.is_null() ? Untainted(object) : api::ApplyMergePatch(object, back);
-    return restored.Without({"metadata", "annotations", kUndoAnnotation});
+    wanted(restored.Without({"metadata", "annotations", kUndoAnnotation}));
   };
   Rewrite(client, ref, undo, kMostConflicts, [done = std::move(done)](const Status& status) {
     done(status.code() == Code::kNotFound ? Status::Ok() : status);

@@ -1,6 +1,7 @@
 #include "chaos/experiments/runner/forecast/harm_forecast.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 
 #include "chaos/experiments/runner/cluster/awaited_call.h"
@@ -11,7 +12,6 @@
 #include "chaos/experiments/runner/forecast/object_forecast.h"
 #include "chaos/experiments/runner/forecast/pod_data.h"
 #include "chaos/operators/world.h"
-#include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
 #include "reference/client/resources.h"
@@ -50,23 +50,71 @@ api::Selector SelectorOf(const Value& workload) {
   return PodSelectorOf(workload, "ReplicaSet");
 }
 
-// An experiment's own workload would adopt such a pod, and take it along when it is deleted.
+bool IsOrphan(const Value& object) {
+  return !object["metadata"].Has("deletionTimestamp") &&
+         std::ranges::none_of(object["metadata"]["ownerReferences"].items(),
+                              [](const Value& owner) { return owner["controller"].AsBool(); });
+}
+
+// A StatefulSet takes each claim that is named TEMPLATE-SET-ORDINAL.
+bool WouldDeleteClaim(const Value& set, const Value& claim) {
+  const Value& policy = set["spec"]["persistentVolumeClaimRetentionPolicy"];
+  const auto is_of = [&](const Value& pattern) {
+    std::string_view name = claim["metadata"]["name"].AsString();
+    return ConsumePrefix(name, pattern["metadata"]["name"].str() + "-" + set["metadata"]["name"].str() + "-") &&
+           name.find_first_not_of("0123456789") == std::string_view::npos;
+  };
+  return (policy["whenDeleted"].AsString() == "Delete" || policy["whenScaled"].AsString() == "Delete") &&
+         std::ranges::any_of(set["spec"]["volumeClaimTemplates"].items(), is_of);
+}
+
+// An experiment's own workload would adopt such an object, and take it along when it is deleted.
 Status CheckAdoptsNothing(const Value& object, fixtures::Cluster& cluster) {
-  // The pods of a Deployment and of a Job have a label that no other pod has.
-  if (!OwnsPods(object) || object["kind"].AsString() == "Deployment" ||
-      (object["kind"].AsString() == "Job" && !object["spec"]["manualSelector"].AsBool())) {
-    return Status::Ok();
-  }
-  const auto pods = FetchList(cluster, client::kPods, std::string(object["metadata"]["namespace"].AsString("default")),
-                              {.label_selector = SelectorOf(object).ToString()});
-  for (const Value& pod : pods.ok() ? *pods : std::vector<Value>()) {
-    if (api::PodView(pod).ControllerOf() || pod["metadata"].Has("deletionTimestamp")) continue;
-    return {Code::kFailedPrecondition,
-            "the " + object["kind"].str() + " " + object["metadata"]["name"].str() +
-                " of spec.objects would adopt the pod " + client::KeyOf(pod) +
-                ", which would be deleted with it; change its selector, or add --allow-data-loss"};
+  const std::string kind = object["kind"].str();
+  // The pods of a Job have a label that no other pod has.
+  if (!OwnsPods(object) || (kind == "Job" && !object["spec"]["manualSelector"].AsBool())) return Status::Ok();
+  const auto orphans = [&](const client::Resource& resource, const std::string& selector) {
+    const auto listed = FetchList(cluster, resource, std::string(object["metadata"]["namespace"].AsString("default")),
+                                  {.label_selector = selector});
+    std::vector<Value> found = listed.ok() ? *listed : std::vector<Value>();
+    std::erase_if(found, std::not_fn(IsOrphan));
+    return found;
+  };
+  const auto refusal = [&](const std::string& noun, const Value& adopted, const std::string& setting) {
+    return Status(Code::kFailedPrecondition,
+                  "the " + kind + " " + object["metadata"]["name"].str() + " of spec.objects would adopt the " + noun +
+                      " " + client::KeyOf(adopted) + ", which would be deleted with it; change its " + setting +
+                      ", or add --allow-data-loss");
+  };
+  const bool owns_sets = kind == "Deployment";
+  const auto selected = orphans(owns_sets ? client::kReplicaSets : client::kPods, SelectorOf(object).ToString());
+  if (!selected.empty()) return refusal(owns_sets ? "ReplicaSet" : "pod", selected.front(), "selector");
+  if (!object["spec"].Has("persistentVolumeClaimRetentionPolicy")) return Status::Ok();
+  for (const Value& claim : orphans(client::kPersistentVolumeClaims, "")) {
+    if (WouldDeleteClaim(object, claim)) return refusal("PersistentVolumeClaim", claim, "name");
   }
   return Status::Ok();
+}
+
+// Returns what a patch does that its reversal cannot take back, or "".
+std::string LastingEffectOf(const ObjectFault& fault) {
+  const std::string_view kind = fault.object["kind"].AsString();
+  if ((kind == "Secret" || kind == "ConfigMap") && fault.patch["immutable"].AsBool())
+    return "cannot be reverted, because the object would stay immutable";
+  if (kind == "PersistentVolume" && fault.patch["spec"].Has("persistentVolumeReclaimPolicy") &&
+      fault.patch["spec"]["persistentVolumeReclaimPolicy"].AsString() != "Retain") {
+    return "may erase the volume, if it is released";
+  }
+  return fault.patch["metadata"]["ownerReferences"].empty() ? "" : "may make the garbage collector delete the object";
+}
+
+// The experiment's own objects do not exist yet.
+Status CheckIsRevertible(const PlannedBreak& fault, fixtures::Cluster& cluster) {
+  const bool is_patch = fault.object && fault.object->kind == FaultKind::kChangeObject;
+  const std::string effect = is_patch ? LastingEffectOf(*fault.object) : "";
+  if (effect.empty() || World(cluster).Get(fault.object->object).is_null()) return Status::Ok();
+  return {Code::kFailedPrecondition,
+          fault.ToString() + " " + effect + "; if that is acceptable, add --allow-data-loss"};
 }
 
 size_t UnavailableInRollout(const Value& workload, const std::string& kind, size_t pods) {
@@ -233,6 +281,7 @@ Status CheckDataLoss(const Experiment& experiment, fixtures::Cluster& cluster) {
     if (Status apart = CheckAdoptsNothing(object, cluster); !apart.ok()) return apart;
   }
   for (const PlannedBreak& fault : experiment.faults) {
+    if (Status revertible = CheckIsRevertible(fault, cluster); !revertible.ok()) return revertible;
     const auto harm = ForeseeHarm(fault, experiment.safety.On(cluster.backend()), cluster);
     if (harm.status().code() == Code::kPermissionDenied) {
       // Other faults need the same permissions, so they cannot do what cannot be foreseen.
