@@ -1,7 +1,9 @@
 #include "chaos/experiments/runner/traffic/traffic_manifests.h"
 
 #include <algorithm>
+#include <array>
 
+#include "fixtures/cluster/own_images.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
@@ -62,6 +64,17 @@ Value WithVolume(const Value& spec, const std::string& name, const char* kind, c
       .With("containers", Arr({container.With("volumeMounts", container["volumeMounts"].Append(mount))}));
 }
 
+// The name of an image that was loaded into the nodes may belong to somebody else in their registry.
+bool IsNeverPulled(const TrafficRoute& route) {
+  const Value model = route.pods.empty() ? Value() : route.pods.front();
+  return std::ranges::any_of(std::array{"containers", "initContainers"}, [&](const char* list) {
+    return std::ranges::any_of(model["spec"][list].items(), [&](const Value& container) {
+      return container["image"].AsString() == route.spec.command_image &&
+             container["imagePullPolicy"].AsString() == "Never";
+    });
+  });
+}
+
 // An init container copies the generator with its libraries, so that it runs in any image.
 Value InImageOfCommand(Value spec, const TrafficRoute& route, const GeneratorSettings& settings) {
   const std::string work = std::string(kPodDirectory) + "/work";
@@ -72,7 +85,7 @@ Value InImageOfCommand(Value spec, const TrafficRoute& route, const GeneratorSet
                            .With("command", Arr({"kubeproof", "chaos", "traffic", "--copy-to=" + work}));
   const Value loaded = Arr({work + "/ld.so", "--library-path", work, work + "/kubeproof"});
   const Value client = generator.With("image", route.spec.command_image)
-                           .With("imagePullPolicy", "IfNotPresent")
+                           .With("imagePullPolicy", IsNeverPulled(route) ? "Never" : "IfNotPresent")
                            .With("command", GeneratorCommand(settings, loaded))
                            .With({"securityContext", "readOnlyRootFilesystem"}, false);
   return spec.With("initContainers", Arr({copier})).With("containers", Arr({client}));
@@ -143,7 +156,7 @@ Value TrafficPodManifest(const TrafficRoute& route, const TrafficPlacement& plac
   return pod.With({"metadata", "name"}, placement.name)
       .With({"metadata", "labels"}, TrafficLabels(traffic))
       .With({"metadata", "namespace"}, traffic.ns)
-      .With("spec", Placed(spec, route, placement));
+      .With("spec", fixtures::WithoutOwnPulls(Placed(spec, route, placement)));
 }
 
 std::vector<Value> DependentsOf(const Value& pod, const TrafficRoute& route, const TrafficPlacement& placement,

@@ -4,6 +4,7 @@
 #include "chaos/experiments/runner/plan/experiment.h"
 #include "chaos/experiments/runner/traffic/objective.h"
 #include "chaos/experiments/runner/traffic/route.h"
+#include "chaos/experiments/runner/traffic/traffic_manifests.h"
 #include "reference/api/codecs/yaml.h"
 #include "reports/verdict.h"
 
@@ -118,6 +119,19 @@ TEST(WhyUnbalanced, KnowsEachSettingThatKeepsAClientNearby) {
     EXPECT_NE(WhyUnbalanced(TrafficYaml(service)), "") << service;
   }
   EXPECT_EQ(WhyUnbalanced(TrafficYaml("spec: {clusterIP: a, sessionAffinity: None}")), "");
+}
+
+TEST(TrafficPodManifest, PullsNoImageThatTheWorkloadDoesNotPull) {
+  const auto policy = [](const std::string& image, const std::string& of_workload) {
+    TrafficRoute route;
+    route.spec.protocol = Protocol::kCommand;
+    route.spec.command_image = image;
+    route.pods = {TrafficYaml("spec: {containers: [{image: " + image + ", imagePullPolicy: " + of_workload + "}]}")};
+    return TrafficPodManifest(route, {})["spec"]["containers"][0]["imagePullPolicy"].str();
+  };
+  EXPECT_EQ(policy("shop", "Always"), "IfNotPresent");
+  EXPECT_EQ(policy("shop", "Never"), "Never");
+  EXPECT_EQ(policy("kubeproof/testpod", "IfNotPresent"), "Never");
 }
 
 TEST(Traffic, IsRefusedWithTheFieldThatIsWrong) {
