@@ -81,6 +81,19 @@ EarlierRun RunIn(const fs::path& directory) {
   return run;
 }
 
+// The same words name other inputs in another working directory, and with a pipe.
+bool IsRepeatedBy(const EarlierRun& run, const fs::path& directory) {
+  const auto is_pipe = [](const std::string& word) {
+    return word == "-" || word.ends_with("=-") || word.ends_with("/dev/stdin") ||
+           word.find("/dev/fd/") != std::string::npos;
+  };
+  std::error_code ignored;
+  const fs::path below = fs::relative(directory, ignored);
+  const bool is_below = !below.empty() && *below.begin() != "..";
+  return is_below && std::ranges::none_of(Own().words, is_pipe) &&
+         run.command == Redacted("kubeproof " + reports::ShellLine(Own().words));
+}
+
 Status SetAside(const fs::path& directory, std::string kind) {
   std::ranges::replace(kind, ' ', '-');
   std::error_code error;
@@ -132,7 +145,7 @@ bool IsOwnInput(const std::string& path) {
 Status SetAsideOtherRun(const std::string& directory) {
   if (Own().kind.empty() || !IsFirstVisit(directory)) return Status::Ok();
   const EarlierRun run = RunIn(directory);
-  const bool has_findings = run.has_failed && run.command != Redacted("kubeproof " + reports::ShellLine(Own().words));
+  const bool has_findings = run.has_failed && !IsRepeatedBy(run, directory);
   return !run.kind.empty() && (run.kind != Own().kind || has_findings) ? SetAside(directory, run.kind) : Status::Ok();
 }
 

@@ -15,7 +15,7 @@ void SetOwnCommand(const std::vector<std::string>& words);
 // Whether one of those words names this file.
 bool IsOwnInput(const std::string& path);
 
-// Moves the files of a run of another command, and those of a run that failed with other arguments.
+// Moves the files of a run of another command, and those of a run that failed and may have had other inputs.
 Status SetAsideOtherRun(const std::string& directory);
 
 // Also moves those of a search that has other settings, or that has failed and is not resumed.

@@ -6,6 +6,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/conclusion.h"
+#include "reports/runs/earlier_run.h"
 #include "reports/runs/report_file.h"
 #include "reports/runs/run_folder.h"
 #include "reports/verdict.h"
@@ -37,7 +38,8 @@ CombinedReport::CombinedReport(std::string directory, std::vector<std::string> n
 
 std::string CombinedReport::Begin() {
   if (!Combines() || directory_.empty()) return directory_;
-  (void)RemoveReportFile(Subdirectory() + "/results.json");  // an earlier run's must not count
+  // An earlier run's results must not count. If they cannot be moved, the experiment cannot write there either.
+  if (SetAsideOtherRun(Subdirectory()).ok()) (void)RemoveReportFile(Subdirectory() + "/results.json");
   return Subdirectory();
 }
 

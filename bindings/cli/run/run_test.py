@@ -152,6 +152,16 @@ class Run(unittest.TestCase):
         self.assertEqual(self.read("out/earlier/0002-chaos-run/results.json")["verdict"]["outcome"], "fail")
         self.assertFalse(saved.exists())
 
+    def test_a_failure_is_kept_from_a_combined_run_and_from_the_same_words_elsewhere(self):
+        failing = ["--mutant", "replicaset-ignores-deletions", "chaos", "run", "pod-loss", "--out"]
+        self.kubeproof(1, *failing, "out/1")
+        self.kubeproof(0, "chaos", "run", "pod-loss", "node-loss", "--out", "out")
+        self.assertEqual(self.read("out/1/earlier/0001-chaos-run/results.json")["verdict"]["outcome"], "fail")
+        for name in "a", "b":
+            (self.directory / name).mkdir()
+            subprocess.run([PROGRAM, *failing, "../both"], cwd=self.directory / name, capture_output=True, check=False)
+        self.assertEqual(self.read("both/earlier/0001-chaos-run/results.json")["verdict"]["outcome"], "fail")
+
     def test_a_conversion_warns_about_a_model(self):
         history = Path(__file__).resolve().parents[3] / "fixtures/histories/stale-read.jsonl"
         done = self.kubeproof(0, "check", history, "--model=register", "--convert=edn")
