@@ -113,6 +113,13 @@ class Manifests(Planted):
             return self.outputs_of(1, "chaos", "audit", file)
         self.check(run, punctuation="-_.#$%*+/?^|~")
 
+    def test_the_literals_of_a_secret_that_kustomize_cannot_generate(self):
+        def run(text):
+            self.write("base/kustomization.yaml", {"secretGenerator": [{"name": "a", "literals": [f"a={text}", "b"]}]})
+            self.write("overlay/kustomization.yaml", {"resources": ["../base"]})
+            return self.outputs_of(2, "chaos", "audit", "overlay")
+        self.check(run)
+
     def test_names_and_the_reports_own_words_stay(self):
         values = {"database": "wordpress", "state": "not-applicable", "dashboard": '{\n  "schemaVersion": 1,\n}'}
         audited = self.audit(self.write("new.yaml", secret(stringData=values), workload(), service("wordpress-web")))
@@ -133,6 +140,13 @@ class Charts(Planted):
             values = self.write("mine.yaml", {"auth": {"rootPassword": text}})
             return self.outputs_of(2, "chaos", "audit", chart, "--values", values)
         self.check(run)
+
+    def test_a_password_that_yaml_takes_for_an_alias(self):
+        unquoted = self.SECRET.replace(".Values.a | quote", ".Values.password")
+        self.check(lambda text: self.outputs_of(2, "chaos", "audit", self.chart(unquoted, f"password: '*{text}'")),
+                   punctuation="-_")
+        self.check(lambda text: self.outputs_of(2, "chaos", "audit", self.chart(unquoted), "--values",
+                                                self.write("mine.yaml", f"password: *{text}")), punctuation="-_")
 
     def test_a_generated_password(self):
         template = """apiVersion: v1

@@ -97,14 +97,14 @@ Status CompleteChart(const Revision& revision, const fs::path& current, const fs
   }
   std::error_code error;
   if (dependencies.empty()) return Status::Ok();
-  const auto listed = cli::OutputOf({"helm", "dependency", "list", earlier}, {{"KUBECONFIG", "/dev/null"}});
+  const auto listed = cli::RenderedBy({"helm", "dependency", "list", earlier});
   if (listed.ok() && listed->find("\tmissing") == std::string::npos) return Status::Ok();
   if (!has_local_ones && dependencies == DependenciesOf(current)) {
     fs::copy(current / "charts", earlier / "charts", fs::copy_options::recursive | fs::copy_options::skip_existing,
              error);
     return Status::Ok();
   }
-  const auto built = cli::OutputOf({"helm", "dependency", "build", earlier}, {{"KUBECONFIG", "/dev/null"}});
+  const auto built = cli::RenderedBy({"helm", "dependency", "build", earlier});
   if (built.ok()) return Status::Ok();
   return {Code::kUnavailable, "--upgrade-from: cannot get the dependencies of the earlier " + current.string() + " (" +
                                   built.status().message() + "); pass the path of its packaged chart instead"};

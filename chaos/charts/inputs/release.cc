@@ -168,7 +168,7 @@ Result<std::vector<Release>> FindReleases(const std::vector<std::string>& paths,
     const auto text = cli::ReadFile(file);
     if (!text.ok()) return BadInput("--values: " + text.status().message());
     const auto documents = api::ParseYamlDocuments(*text);
-    if (documents.ok()) cli::HideCredentialsIn(Value::Array(*documents));
+    documents.ok() ? cli::HideCredentialsIn(Value::Array(*documents)) : cli::HideCredentialsInLines(*text);
   }
   if (found->charts.empty() && !(options.values_files.empty() && options.settings.empty()))
     return BadInput("--values and --set need a Helm chart");

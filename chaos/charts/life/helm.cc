@@ -9,6 +9,7 @@
 #include "chaos/charts/life/installer.h"
 #include "chaos/charts/life/settling.h"
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
 
@@ -29,6 +30,15 @@ Words QuotedAfter(std::string_view text, std::string_view start) {
     found.emplace_back(text.substr(begin, text.find('"', begin) - begin));
   }
   return found;
+}
+
+// Helm's error can quote a value of a chart whose Secrets it has not rendered.
+void HideCredentialsOf(const Version& version) {
+  Words files = version.values_files;
+  files.push_back(version.paths.front() + "/values.yaml");
+  for (const std::string& file : files) {
+    if (const auto text = cli::ReadFile(file); text.ok()) cli::HideCredentialsInLines(*text);
+  }
 }
 
 class Helm : public Installer {
@@ -67,6 +77,7 @@ class Helm : public Installer {
     const bool is_rendered = Contains(why, "unable to build kubernetes objects") ||
                              Contains(why, "resource mapping not found") ||
                              Contains(why, "invalid ownership metadata") || Contains(why, "failed to create: ");
+    if (!is_rendered) HideCredentialsOf(version);
     if (!is_rendered && verb == "upgrade") return ExplainUnrendered(failed);
     if (!is_rendered)
       return {.error = {Code::kInvalidArgument, "Helm cannot render " + version.paths.front() + ": " + why}};

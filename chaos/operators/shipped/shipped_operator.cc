@@ -31,7 +31,7 @@ bool IsKustomization(const fs::path& path) {
 Result<Objects> Rendered(const std::vector<std::vector<std::string>>& commands, const std::string& programs) {
   for (const std::vector<std::string>& command : commands) {
     // Neither program needs a cluster, so they must not find the user's.
-    const Result<std::string> text = cli::OutputOf(command, {{"KUBECONFIG", "/dev/null"}});
+    const Result<std::string> text = cli::RenderedBy(command);
     if (text.ok()) return cli::ObjectsIn(*text);
     if (text.status().code() != Code::kNotFound) return BadInstall(text.status().message());
   }
