@@ -1,8 +1,10 @@
 #include "chaos/charts/checks/outages.h"
 
 #include <algorithm>
+#include <set>
 
 #include "chaos/experiments/audit/advice.h"
+#include "reference/api/views/pod.h"
 
 namespace kp::chaos::charts {
 namespace {
@@ -17,9 +19,47 @@ Finding Caused(Weakness weakness, const Entry& workload, const Value& live, cons
   return workload.Found(advice.id, message, field, advice.text, level);
 }
 
+std::vector<Value> SlicesOf(const ReleaseCluster& cluster, const Owner& service) {
+  std::vector<Value> slices;
+  for (const auto& [key, slice] : cluster.All("EndpointSlice")) {
+    if (key.starts_with(service.ns + "/") &&
+        slice["metadata"]["labels"]["kubernetes.io/service-name"].AsString() == service.name)
+      slices.push_back(slice);
+  }
+  return slices;
+}
+
+bool HasAllReadyPods(const ReleaseCluster& cluster, const Owner& service, const api::Selector& selector) {
+  std::set<std::string> listed;
+  for (const Value& slice : SlicesOf(cluster, service)) {
+    for (const Value& endpoint : slice["endpoints"].items()) {
+      if (endpoint["conditions"]["ready"].AsBool()) listed.insert(endpoint["targetRef"]["name"].str());
+    }
+  }
+  return std::ranges::all_of(cluster.All("Pod"), [&](const auto& each) {
+    const Value& metadata = each.second["metadata"];
+    return metadata["namespace"].AsString() != service.ns || listed.contains(metadata["name"].str()) ||
+           metadata.Has("deletionTimestamp") || !selector.Matches(metadata["labels"]) ||
+           !api::PodView(each.second).IsReady();
+  });
+}
+
+// Kubernetes's EndpointSlice controller backs off for a second or more, so it can lag behind a settled workload.
+void AwaitEndpoints(ReleaseCluster& cluster, const Manifest& manifest) {
+  if (cluster.is_simulated()) return;
+  const Time end = cluster.env().Now() + 20s;
+  for (const Entry* service : manifest.OfKind("Service")) {
+    const Value spec = cluster.Live(*service)["spec"];
+    if (spec["selector"].empty() || spec["type"].AsString() == "ExternalName") continue;
+    const api::Selector selector = api::Selector::FromLabels(spec["selector"]);
+    while (!HasAllReadyPods(cluster, Owner::Of(*service), selector) && cluster.env().Now() < end) cluster.Wait(50ms);
+  }
+}
+
 }  // namespace
 
 OutageWatch::OutageWatch(ReleaseCluster& cluster, const Manifest& manifest) : cluster_(cluster) {
+  AwaitEndpoints(cluster, manifest);
   for (const Entry* service : manifest.OfKind("Service")) {
     const Value spec = cluster.Live(*service)["spec"];
     const auto ready = ReadyOf(Owner::Of(*service));
@@ -32,10 +72,7 @@ OutageWatch::OutageWatch(ReleaseCluster& cluster, const Manifest& manifest) : cl
 
 std::map<Owner, int> OutageWatch::ReadyOf(const Owner& service) const {
   std::map<Owner, int> ready;
-  for (const auto& [key, slice] : cluster_.All("EndpointSlice")) {
-    if (!key.starts_with(service.ns + "/") ||
-        slice["metadata"]["labels"]["kubernetes.io/service-name"].AsString() != service.name)
-      continue;
+  for (const Value& slice : SlicesOf(cluster_, service)) {
     if (slice["ports"].empty()) continue;  // its pods lack the named port
     for (const Value& endpoint : slice["endpoints"].items()) {
       if (endpoint["conditions"]["ready"].AsBool())
@@ -47,6 +84,7 @@ std::map<Owner, int> OutageWatch::ReadyOf(const Owner& service) const {
 
 Findings OutageWatch::Explain(const Manifest& manifest, Step step) const {
   const bool hits_node = step == Step::kDrain || step == Step::kNodeLoss;
+  AwaitEndpoints(cluster_, manifest);
   Findings found;
   for (const auto& [service, watched] : services_) {
     const Entry* entry = manifest.Find(service.kind, service.ns, service.name);
