@@ -34,11 +34,11 @@ kp_test(conformance/containers-inside BUSY NOT_RUN 3 COMMAND ${conform} --out co
         --id pods/kernel/dev-has-the-default-devices-and-links,pods/security/status-reports-the-user)
 # The job that users run, on a cluster without any component of ours.
 kp_script_test(conformance/kubeadm releases/kubeadm_test.py CASES ALONE PEERS TIMEOUT 10800)
-# Kubernetes's own tests, on the bundled cluster. Listing them builds them.
+# Kubernetes's own tests, on the bundled cluster. Listing them builds them. One of the others waits for half an hour.
 kp_script_test(conformance/official/build official/suite.py FIXTURE PEERS TIMEOUT 10800 ARGUMENTS --kubeproof ${KP_PROGRAM} --list)
 foreach(shard RANGE 1 6)
   foreach(tests conformance others)
-    kp_script_test(conformance/official/${tests}/${shard} official/suite.py NEEDS conformance/official/build ALONE PEERS TIMEOUT 1800
+    kp_script_test(conformance/official/${tests}/${shard} official/suite.py NEEDS conformance/official/build ALONE PEERS TIMEOUT 3600
                    ARGUMENTS --kubeproof ${KP_PROGRAM} --tests ${tests} --shard ${shard}/6 --clusters 2
                              --out ${CMAKE_BINARY_DIR}/official/${tests}-${shard})
   endforeach()
