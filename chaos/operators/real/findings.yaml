@@ -2,7 +2,13 @@
 # `accepted` are patterns as for --accept, and `flags` reproduce the finding.
 kuberay:
   sample: ray-cluster.sample.yaml
+  # The other symptoms of pods-of-a-suspended-cluster.
+  accepted: ["pods default/raycluster-kuberay-* exists, but should not", "rayclusters *: status.*, not nothing",
+             "rayclusters *: status.conditions[HeadPodReady]."]
   findings:
+  - id: pods-of-a-suspended-cluster
+    shows: status.state is "ready", not "suspended"
+    flags: [--scenario=ray-cluster.sample.yaml:spec.suspend, --plan=stale-reads@2.at-rest]
   - id: pods-of-a-renamed-group
     shows: pods *-text-worker-* still exists
     flags: [--generate, --scenario=ray-cluster.sample.yaml,
