@@ -18,6 +18,8 @@ kuberay:
     flags: [--scenario=ray-cluster.sample.yaml:spec.suspend, --plan=missed-events@3]
 lws:
   sample: leaderworkerset_v1_leaderworkerset.yaml
+  # The revision of surplus-revision is deleted by a later change, and shifts the numbers of the next ones.
+  accepted: ["controllerrevisions * is needlessly deleted", "controllerrevisions * is missing"]
   findings:
   - id: webhook-panic
     shows: the operator panics*validateUpdateSubGroupPolicy
