@@ -4,10 +4,10 @@ kuberay:
   sample: ray-cluster.sample.yaml
   # The other symptoms of pods-of-a-suspended-cluster.
   accepted: ["pods default/raycluster-kuberay-* exists, but should not", "rayclusters *: status.*, not nothing",
-             "rayclusters *: status.conditions[HeadPodReady]."]
+             "rayclusters *: status.conditions[HeadPodReady].", 'status.state is "ready", not "suspended"']
   findings:
   - id: pods-of-a-suspended-cluster
-    shows: status.state is "ready", not "suspended"
+    shows: status.availableWorkerReplicas is 1, not nothing
     flags: [--scenario=ray-cluster.sample.yaml:spec.suspend, --plan=stale-reads@2.at-rest]
   - id: pods-of-a-renamed-group
     shows: pods *-text-worker-* still exists
