@@ -72,7 +72,8 @@ class Cluster:
         name = f"{prefix}-{os.urandom(3).hex()}"
         self.kubectl("create", "namespace", name)
         try:
-            self.kubectl("wait", "-n", name, "--for=create", "serviceaccount/default", "--timeout=120s")
+            wait_until("the namespace has its service account",
+                       lambda: self.get("serviceaccounts", "-n", name)["items"])
             yield name
         finally:
             self.kubectl("delete", "namespace", name, "--wait=false")
