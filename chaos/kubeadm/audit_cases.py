@@ -35,7 +35,7 @@ class Workload:
     starts_on_one_node: bool = False  # and has no constraint
     node: str = ""  # "": spread over the workers
 
-    def objects(self) -> list[Json]:
+    def objects(self, has_sleep_action: bool = True) -> list[Json]:
         labels, metadata = {"part": self.name}, {"name": self.name}
         selector = {"matchLabels": labels}
         container: Json = {"name": "server", "image": "busybox", "imagePullPolicy": "IfNotPresent",
@@ -52,7 +52,8 @@ class Workload:
             container |= {"env": [{"name": "LOCK", "value": "/run/app/lock"}],
                           "volumeMounts": [{"name": "run", "mountPath": "/run/app"}]}
         if self.pre_stop:
-            container["lifecycle"] = {"preStop": {"sleep": {"seconds": 8}}}
+            hook = {"sleep": {"seconds": 8}} if has_sleep_action else {"exec": {"command": ["sleep", "8"]}}
+            container["lifecycle"] = {"preStop": hook}
         spread = {"maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule",
                   "nodeTaintsPolicy": "Honor", "labelSelector": selector}
         placement: Json = {"nodeName": self.node} if self.node else {"topologySpreadConstraints": [spread]}
@@ -86,7 +87,8 @@ def deployed(cluster: Cluster, workload: Workload) -> Iterator[str]:
                 cluster.kubectl("cordon", "node-1")
                 starting.callback(cluster.kubectl, "uncordon", "node-1")
             cluster.apply(of_backend, *backend.objects())
-            cluster.apply(namespace, *workload.objects())
+            minor = int(json.loads(cluster.kubectl("get", "--raw=/version"))["minor"])
+            cluster.apply(namespace, *workload.objects(has_sleep_action=minor >= 30))
             for each in of_backend, namespace:
                 cluster.kubectl("rollout", "status", "deployment", "-n", each, "--timeout=180s")
         yield namespace
