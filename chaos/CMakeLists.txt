@@ -55,7 +55,7 @@ kp_script_test(chaos/kubeadm kubeadm/kubeadm_test.py CASES ALONE PEERS TIMEOUT 1
 kp_script_test(chaos/kubeadm/oldest kubeadm/kubeadm_test.py CASES ALONE PEERS TIMEOUT 2400
                ARGUMENTS --kubeproof ${KP_PROGRAM} --release 1.29.4 install/* object/drain api/conflict audit/pods/one-replica
                          fault/pod/pause fault/pod/partition fault/pod/memory fault/pod/full-disk fault/pod/http-error
-                         fault/pod/syscall-error fault/node/loss fault/kubelet/pause workload/redis-data-loss)
+                         fault/pod/syscall-error fault/node/loss fault/kubelet/pause workload/postgres-single)
 kp_script_test(chaos/workloads kubeadm/bundled_test.py CASES ALONE PEERS TIMEOUT 3600)
 if(KP_SHIPPED AND KP_X86_64)
   kp_script_test(chaos/cgroup-v2 systemd/privileged_container.py BUSY PEERS TIMEOUT 2400)
