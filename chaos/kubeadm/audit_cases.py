@@ -52,7 +52,7 @@ class Workload:
             container |= {"env": [{"name": "LOCK", "value": "/run/app/lock"}],
                           "volumeMounts": [{"name": "run", "mountPath": "/run/app"}]}
         if self.pre_stop:
-            hook = {"sleep": {"seconds": 8}} if has_sleep_action else {"exec": {"command": ["sleep", "8"]}}
+            hook: Json = {"sleep": {"seconds": 8}} if has_sleep_action else {"exec": {"command": ["sleep", "8"]}}
             container["lifecycle"] = {"preStop": hook}
         spread = {"maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule",
                   "nodeTaintsPolicy": "Honor", "labelSelector": selector}

@@ -73,7 +73,7 @@ class Cluster:
         self.kubectl("create", "namespace", name)
         try:
             wait_until("the namespace has its service account",
-                       lambda: self.get("serviceaccounts", "-n", name)["items"])
+                       lambda: bool(self.get("serviceaccounts", "-n", name)["items"]))
             yield name
         finally:
             self.kubectl("delete", "namespace", name, "--wait=false")
