@@ -70,6 +70,9 @@ struct Entry {
   std::string_view area() const { return std::string_view(id).substr(0, id.find('/')); }
 };
 
+// Whether the behaviour's test generates its inputs from the seed, as models and histories do.
+inline bool IsGenerated(std::string_view id) { return id.starts_with("properties/") || id.starts_with("histories/"); }
+
 struct Source {
   std::string id;
   std::string words;

@@ -65,13 +65,15 @@ class Context::Truce {
  public:
   explicit Truce(Context& context) : context_(context.gate_ && !context.in_truce_ ? &context : nullptr) {
     if (context_ == nullptr) return;
-    if (!context_->gate_.settle()) context_->Fail("the cluster did not recover after the last fault");
+    int& truces = context_->root_->truces_;
+    if (truces == 0 && !context_->gate_.settle()) context_->Fail("the cluster did not recover after the last fault");
+    ++truces;
     context_->in_truce_ = true;
   }
   ~Truce() {
     if (context_ == nullptr) return;
     context_->in_truce_ = false;
-    context_->gate_.resume();
+    if (--context_->root_->truces_ == 0) context_->gate_.resume();
   }
   Truce(const Truce&) = delete;
   Truce& operator=(const Truce&) = delete;
@@ -82,7 +84,7 @@ class Context::Truce {
 
 const std::string& Context::ns() {
   if (!ns_.empty()) return ns_;
-  if (Footprint::Current() != nullptr) ns_ = Footprint::Current()->TakeSpare();
+  if (Footprint::Current() != nullptr && root_ == this) ns_ = Footprint::Current()->TakeSpare();
   if (!ns_.empty()) {
     made_.push_back({client::kNamespaces, "", ns_, ""});
     return ns_;
@@ -134,8 +136,9 @@ void Context::CheckAnswer(const ApiResult& result) {
 
 // One request, one answer.
 Context::ApiResult Context::Await(const Call& call) {
+  AwaitTurn();
   ApiResult answer = fixtures::AwaitResponse(cluster_, kCallBudget, call);
-  if (answer.ok()) timeline_.Saw(Elapsed(), *answer);
+  if (answer.ok() && root_ == this) timeline_.Saw(Elapsed(), *answer);
   if (!answer.ok()) CheckRefusal(answer.error());
   return answer;
 }
@@ -169,6 +172,7 @@ Context::ApiResult Context::DeleteAt(const ObjectRef& ref, const client::DeleteO
     client().Delete(ref, options, std::move(done));
   });
   NoteWrite("DELETE", client::PathOf(ref), {}, result);
+  Record(DeletionOf(ref, options), result);
   // An earlier try of ours may have been carried out without an answer.
   if (!result.ok() && result.error().code() == 404 && calls > 1) return Value::EmptyObject();
   return result;
@@ -190,10 +194,12 @@ Context::ApiResult Context::CreateAt(const ObjectRef& ref, const Value& object, 
     creations_.push_back({ref.resource, body, result.ok() ? *result : Value(), refusal, options.dry_run});
   }
   if (!options.dry_run) NoteWrite("POST", client::PathOf(ref), object, calls > 1 ? ApiResult(object) : result);
-  if (result.ok() || calls < 2 || result.error().code() != 409) return result;
-  // Ours, if it carries our token: an earlier try was carried out and its answer lost.
-  ApiResult there = GetAt({ref.resource, ref.ns, name, ""});
-  if (there.ok() && there->At({"metadata", "annotations", kTokenKey}).AsString() == token) return there;
+  if (!result.ok() && calls > 1 && result.error().code() == 409) {
+    // Ours, if it carries our token: an earlier try was carried out and its answer lost.
+    ApiResult there = GetAt({ref.resource, ref.ns, name, ""});
+    if (there.ok() && there->At({"metadata", "annotations", kTokenKey}).AsString() == token) result = std::move(there);
+  }
+  Record(WriteOf("POST", ref, own, options), result);
   return result;
 }
 
@@ -223,6 +229,7 @@ Context::ApiResult Context::Update(const Resource& resource, const Value& object
     client().Update(ref, body, options, std::move(done));
   });
   if (!options.dry_run) NoteWrite("PUT", client::PathOf(ref), object, result);
+  Record(WriteOf("PUT", ref, own, options), result);
   if (result.ok() || calls < 2) return result;
   if (gate_ && result.error().code() == 404) Inconclusive(AfterLostAnswer(result.error()));
   if (result.error().code() != 409) return result;
@@ -243,6 +250,7 @@ Context::ApiResult Context::Patch(const Resource& resource, const std::string& n
     client().Patch(ref, type, body, options, std::move(done));
   });
   if (!options.dry_run) NoteWrite("PATCH", client::PathOf(ref), patch, result);
+  Record(PatchOf(ref, type, body, options), result);
   if (result.ok() || calls < 2) return result;
   if (gate_ && result.error().code() == 404) Inconclusive(AfterLostAnswer(result.error()));
   // Done twice, other patches end where they would; the operations of this kind need not.
@@ -270,6 +278,7 @@ api::ApiResult<transport::HttpResponse> Context::Raw(const std::string& method, 
   const std::string sent = Pods() != nullptr ? Pods()->RawBody(method, target, body) : body;
   Time deadline = cluster_.env().Now() + kCallBudget;
   for (bool is_repeated = false;; is_repeated = true) {
+    AwaitTurn();
     const Answer last = fixtures::AwaitResponse<transport::HttpResponse>(
         cluster_, kCallBudget, [&](auto done) { client().Raw(method, target, content_type, accept, sent, done); });
     const ApiStatus error = !last.ok() ? last.error() : last->status >= 400 ? client::RefusalOf(*last) : ApiStatus();
@@ -278,6 +287,11 @@ api::ApiResult<transport::HttpResponse> Context::Raw(const std::string& method, 
       if (!last.ok()) CheckAnswer(error);
       const bool may_be_own_doing = error.code() == 404 || error.code() == 409;
       if (gate_ && is_repeated && method != "GET" && may_be_own_doing) Inconclusive(AfterLostAnswer(error));
+      if (method != "GET") {
+        const Result<Value> object = api::ParseJson(sent);
+        Record({.method = method, .target = target, .body = object.ok() ? *object : Value(), .flags = content_type},
+               error.ok() ? ApiResult(Value()) : ApiResult(error));
+      }
       return last;
     }
     Sleep(kRetryPause);
@@ -286,6 +300,7 @@ api::ApiResult<transport::HttpResponse> Context::Raw(const std::string& method, 
 
 std::unique_ptr<Watcher> Context::Watch(const Resource& resource, const client::WatchOptions& options) {
   auto saw = [this](client::EventType type, const Value& object) {
+    if (root_ != this) return;
     if (type == client::EventType::kDeleted) timeline_.SawDeleted(Elapsed(), object);
     if (type == client::EventType::kAdded || type == client::EventType::kModified) timeline_.Saw(Elapsed(), object);
   };
@@ -315,7 +330,8 @@ Value Context::MustGet(const Resource& resource, const std::string& name) {
 
 Value Context::MustCreate(const Resource& resource, const Value& object) {
   Value made = Must(Create(resource, object), "create " + resource.plural + "/" + NameOf(object));
-  if (!resource.namespaced) made_.push_back({resource, "", NameOf(made), ""});
+  // A trial deletes its objects itself.
+  if (!resource.namespaced && root_ == this) made_.push_back({resource, "", NameOf(made), ""});
   return made;
 }
 
@@ -344,8 +360,13 @@ void Context::As(const fixtures::Identity& identity, FunctionRef<void()> calls) 
   struct Restore {
     std::unique_ptr<client::KubeClient>& now;
     std::unique_ptr<client::KubeClient>& before;
-    ~Restore() { std::swap(now, before); }
-  } restore{identity_client_, *other};
+    std::string& user;
+    std::string user_before;
+    ~Restore() {
+      std::swap(now, before);
+      user = user_before;
+    }
+  } restore{identity_client_, *other, user_, std::exchange(user_, identity.user)};
   calls();
 }
 
@@ -398,9 +419,17 @@ void Context::Every(Duration period, std::function<void()> chore) {
 }
 
 void Context::Eventually(std::string_view what, FunctionRef<bool()> holds, Duration within) {
+  // With many parts, one would always be waiting, and no fault would ever be injected.
+  if (root_ != this && gate_ && !in_truce_ && HoldsWithin(holds, within)) return;
   Truce truce(*this);
   const bool is_stock = cluster_.backend() == fixtures::Backend::kRemote || cluster_.Has("stock");
   if (within == kUsualWait && is_stock) within *= kPatience;
+  if (HoldsWithin(holds, within)) return;
+  throw TestEnd{TestEnd::Kind::kFailed, "within " + FormatDuration(within) + " expected: " + std::string(what),
+                reports::Reason::kTimeout};
+}
+
+bool Context::HoldsWithin(FunctionRef<bool()> holds, Duration within) {
   const Time began = cluster_.env().Now();
   const Time deadline = began + within;
   // Polls more and more rarely: quick answers stay quick, long waits stay cheap.
@@ -414,16 +443,13 @@ void Context::Eventually(std::string_view what, FunctionRef<bool()> holds, Durat
   while (!holds()) {
     CheckWorkloads(began);
     if (fixtures::is_out_of_time) Inconclusive("the run has reached its --timeout");
-    if (cluster_.env().Now() >= deadline) {
-      if (HoldsWithOtherWording(holds)) return;
-      throw TestEnd{TestEnd::Kind::kFailed, "within " + FormatDuration(within) + " expected: " + std::string(what),
-                    reports::Reason::kTimeout};
-    }
+    if (cluster_.env().Now() >= deadline) return HoldsWithOtherWording(holds);
     Sleep(pause);
     // The polls of many waiting tests are a noticeable load for a small API server.
     const Duration longest = mark_.empty() ? Duration(0) : (cluster_.env().Now() - began) / 20;
     pause = std::min(pause * 2, std::clamp(longest, Duration(100ms), Duration(500ms)));
   }
+  return true;
 }
 
 void Context::Always(std::string_view what, FunctionRef<bool()> holds, Duration during) {
@@ -476,7 +502,7 @@ void Context::Sleep(Duration time) {
 void Context::CleanUp() {
   chores_.clear();
   identity_client_.reset();
-  Footprint* footprint = Footprint::Current();
+  Footprint* footprint = root_ == this ? Footprint::Current() : nullptr;
   if (footprint != nullptr && HasNamespace() && footprint->Recycle(cluster_, ns_)) {
     std::erase_if(made_,
                   [this](const ObjectRef& ref) { return ref.resource == client::kNamespaces && ref.name == ns_; });

@@ -19,8 +19,10 @@
 
 #include "conformance/function_ref.h"
 #include "conformance/timeline.h"
+#include "conformance/write.h"
 #include "fixtures/backends/cluster/cluster.h"
 #include "reference/client/resources.h"
+#include "reports/exploration.h"
 #include "reports/reason.h"
 
 namespace kp::conformance {
@@ -30,6 +32,15 @@ enum class PodAspect : unsigned;  // conformance/guest/pod_aspect.h
 
 // On what tests make in clusters that others use: the run's mark.
 inline constexpr std::string_view kRunLabel = "kubeproof.test/run";
+
+// Of all concurrent parts of one test together, outside of the simulator.
+inline constexpr int kMostRequestsPerSecond = 100;
+
+// For tests that generate their inputs.
+struct Generation {
+  uint64_t seed = 1;                     // as in the replay command, unlike that of Context::random
+  bool tolerates_contradictions = true;  // the known ones of trials/contradictions.h
+};
 
 // Thrown by expectations. kInapplicable and kInconclusive are no failures.
 struct TestEnd {
@@ -83,6 +94,9 @@ class Context {
   using ApiResult = api::ApiResult<api::Value>;
 
   Context(fixtures::Cluster& cluster, std::string id, uint64_t seed);
+  // A part of the parent's test, which runs beside other parts on a FiberCluster (trials/fibers.h). It shares the
+  // namespace if the parent has one. Faults continue while it waits, and end only when the wait would fail.
+  Context(Context& parent, fixtures::Cluster& cluster, uint64_t seed);
   ~Context();
   Context(const Context&) = delete;
   Context& operator=(const Context&) = delete;
@@ -91,6 +105,7 @@ class Context {
   // A namespace of this test's own, made at first use (its default ServiceAccount awaited), deleted at the end.
   const std::string& ns();
   bool HasNamespace() const { return !ns_.empty(); }
+  void UseOwnNamespace() { ns_.clear(); }  // for a part
   // A name that no other test uses, for cluster-scoped objects: "<stem>-<random>", after the mark of KeepToOwn.
   std::string UniqueName(std::string_view stem);
   Random& random() { return random_; }
@@ -202,6 +217,14 @@ class Context {
   // Empty unless KeepToOwn was given a mark.
   const std::vector<Creation>& creations() const { return creations_; }
 
+  const std::vector<Write>& writes() const { return writes_; }
+  // Takes over the record of the part that has failed.
+  void Adopt(const std::vector<StepRecord>& steps, std::vector<Creation> creations);
+  Generation& generation() { return generation_; }
+  reports::Exploration& exploration() { return exploration_; }
+  // Keeps a part within kMostRequestsPerSecond. The calls above do this themselves.
+  void AwaitTurn();
+
   // Set by whoever injects faults. With it, calls are repeated until they get an answer and watches resumed
   // where they broke. `settle` lets faults work on for a while, ends them and waits until the cluster is whole;
   // Eventually and Once call it before they begin and `resume` when they are done.
@@ -230,6 +253,8 @@ class Context {
   bool IsLost(const api::ApiStatus& error) const;
   bool Repeats() const { return !once_ && (gate_ || !mark_.empty()); }
   void CleanUp();
+  void Record(Write write, const ApiResult& result);
+  bool HoldsWithin(FunctionRef<bool()> holds, Duration within);
   void ExpectField(const api::ApiStatus& status, std::string_view field, std::string_view words);
   // Says, for an expectation, which does not wait for other words.
   bool Accepts(std::string_view message, std::string_view words);
@@ -260,6 +285,13 @@ class Context {
   std::vector<std::unique_ptr<Chore>> chores_;
   std::vector<std::string> news_;
   Wording wording_ = Wording::kExact;
+  std::vector<Write> writes_;
+  std::string user_;  // of identity_client_
+  Generation generation_;
+  reports::Exploration exploration_;
+  Context* root_ = this;  // of the whole test
+  Time next_turn_{};      // of the root
+  int truces_ = 0;        // of the root: the parts that are in one
   bool in_truce_ = false;
   bool once_ = false;
 };

@@ -109,10 +109,12 @@ TestResult RunJob(const Job& job, fixtures::Cluster& cluster, const Disturbance&
   const Time started = cluster.env().Now();
   Context context(cluster, job.behaviour.name(), job.seed ^ job.salt);
   context.KeepToOwn(job.mark, job.namespace_labels);
+  context.generation() = {job.seed, job.tolerates_contradictions};
   const bool is_bundled = cluster.backend() != fixtures::Backend::kRemote && !cluster.Has("stock");
   if (!job.exact_messages.value_or(is_bundled)) context.AllowOtherWording();
   const TestEnd failure = RunBody(job, disturbance, context, result);
   result.news = context.news();
+  result.exploration = context.exploration();
   Explain(context, result);
   LookAround(job, context, failure, result);
   if (disturbance.end && !disturbance.end()) Fail(result, "the cluster did not recover after the last fault");

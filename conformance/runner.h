@@ -27,6 +27,7 @@ struct Job {
   api::Value namespace_labels = {};
   // Whether a message must have the words that a test knows. By default, only those of bundled components must.
   std::optional<bool> exact_messages = {};
+  bool tolerates_contradictions = true;
   // For a cluster that others use: what may have caused this failure of a test besides the cluster's behaviour, and the
   // outcome that the test has instead.
   std::function<std::optional<TestEnd>(Context&, const TestEnd& failure)> obstacle = {};

@@ -34,6 +34,31 @@ Json EntryAt(Duration at) {
   return entry;
 }
 
+Json ToJson(const Exploration& exploration) {
+  Json json = {{"trials", exploration.trials},
+               {"without_verdict", exploration.without_verdict},
+               {"outcomes", exploration.outcomes},
+               {"contradictions", exploration.contradictions},
+               {"never_generated", exploration.never_generated}};
+  if (exploration.counterexample.empty()) return json;
+  json["expected"] = exploration.expected;
+  json["actual"] = exploration.actual;
+  json["counterexample"] = exploration.counterexample;
+  return json;
+}
+
+Exploration ExplorationOf(const Json& json) {
+  using Counts = std::map<std::string, int64_t>;
+  return {json.at("trials"),
+          json.at("without_verdict"),
+          json.at("outcomes").get<Counts>(),
+          json.at("contradictions").get<Counts>(),
+          json.at("never_generated").get<std::vector<std::string>>(),
+          json.value("expected", ""),
+          json.value("actual", ""),
+          json.value("counterexample", "")};
+}
+
 Json ToJson(const TestResult& result) {
   Json steps = Json::array();
   for (const Step& s : result.steps) {
@@ -67,6 +92,7 @@ Json ToJson(const TestResult& result) {
   if (!result.lacking.empty()) json["lacking"] = result.lacking;
   if (!result.failure.empty()) json["failure"] = result.failure;
   if (result.timed_out) json["timed_out"] = true;
+  if (result.exploration != Exploration()) json["exploration"] = ToJson(result.exploration);
   return json;
 }
 
@@ -166,6 +192,7 @@ TestResult ResultFrom(const Json& json) {
   result.lacking = json.value("lacking", "");
   result.failure = json.value("failure", "");
   result.timed_out = json.value("timed_out", false);
+  if (json.contains("exploration")) result.exploration = ExplorationOf(json.at("exploration"));
   return result;
 }
 

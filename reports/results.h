@@ -12,6 +12,7 @@
 #include "reference/base/status.h"
 #include "reference/base/time.h"
 #include "reports/claim.h"
+#include "reports/exploration.h"
 #include "reports/finding.h"
 
 namespace kp::reports {
@@ -94,6 +95,7 @@ struct TestResult {
   std::string lacking = {};  // the capability, if that is the reason: "nodes>=2"
   std::string failure = {};  // the test's own message, if an excuse has been put before it
   bool timed_out = false;    // the test's own failure was a timeout
+  Exploration exploration = {};
 
   std::string_view area() const { return std::string_view(id).substr(0, id.find('/')); }
   bool operator==(const TestResult&) const = default;

@@ -42,7 +42,7 @@
   with: bool drops_zero = true;
 - name: selector-notin-needs-label
   breaks: notin does not select objects without the label
-  by: [api/selector/label-requirements]
+  by: [api/selector/label-requirements, properties/api/label-selectors]
   in: reference/api/selectors/selector.cc
   replace: return !has || !listed();
   with: return has && !listed();

@@ -26,7 +26,8 @@ Job MakeJob(const BackendHost& host, const Behaviour& behaviour, uint64_t seed) 
   job.recipe = "kubeproof " + mutant + "conform " + host.RecipeFlags() + " --id " + std::string(behaviour.id);
   if (conformance::TestImage() != conformance::kBundledImage && host.backend() != fixtures::Backend::kSim)
     job.recipe += " --image " + reports::ShellWord(conformance::TestImage());
-  if (host.backend() == fixtures::Backend::kSim) job.recipe += " --seed " + std::to_string(seed);
+  if (host.backend() == fixtures::Backend::kSim || conformance::IsGenerated(behaviour.id))
+    job.recipe += " --seed " + std::to_string(seed);
   return job;
 }
 
@@ -54,6 +55,8 @@ PlannedJob Plan::At(size_t index) const {
   PlannedJob planned = jobs[index % jobs.size()];
   planned.job = MakeJob(*planned.host, planned.job.behaviour, planned.job.seed + index / jobs.size());
   planned.job.exact_messages = exact_messages;
+  planned.job.tolerates_contradictions = tolerates_contradictions;
+  if (!tolerates_contradictions) planned.job.recipe += " --strict";
   if (exact_messages) planned.job.recipe += *exact_messages ? " --messages exact" : " --messages any";
   return planned;
 }

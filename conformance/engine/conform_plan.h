@@ -29,6 +29,7 @@ struct Plan {
   std::vector<PlannedJob> jobs;  // of the first seed
   int seeds = 1;
   std::optional<bool> exact_messages;  // of all jobs
+  bool tolerates_contradictions = true;
   // Not applicable, or without a test: results that need no run.
   std::vector<reports::TestResult> settled;
 };

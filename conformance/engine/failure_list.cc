@@ -13,6 +13,7 @@
 #include "reports/conformance_claim.h"
 #include "reports/literal_text.h"
 #include "reports/run_findings.h"
+#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {
@@ -47,7 +48,7 @@ std::string ListObstacles(const RunRecord& run) {
   return too_many.empty() ? text : text + too_many + "\n";
 }
 
-reports::Findings ConformanceFindings(const RunRecord& run) {
+reports::Findings ConformanceFindings(const RunRecord& run, const std::string& directory) {
   reports::Findings findings;
   for (const TestResult& result : run.results) {
     if (result.outcome != Outcome::kFail) continue;
@@ -63,6 +64,13 @@ reports::Findings ConformanceFindings(const RunRecord& run) {
     finding.cause = std::string(result.area()) + ": " + WithoutVolatileWords(finding.message);
     if (std::string basis = BasisLine(run, result.id); !basis.empty())
       finding.evidence.insert(finding.evidence.begin(), std::move(basis));
+    if (const reports::Exploration& exploration = result.exploration; !exploration.counterexample.empty()) {
+      finding.expected = exploration.expected;
+      finding.actual = exploration.actual;
+      finding.cause = result.id + ": " + std::string(Split(result.message + "\n", '\n')[1]);
+      finding.evidence.insert(finding.evidence.begin(),
+                              "counterexample: " + directory + "/" + CounterexampleName(result));
+    }
     findings.push_back(std::move(finding));
   }
   return findings;

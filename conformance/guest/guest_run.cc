@@ -20,6 +20,8 @@ using reports::TestResult;
 // For the probes, for a health check, and for the tests that create a second namespace.
 constexpr int kReservedNamespaces = 3;
 constexpr int kMostPodsPerNode = 12;
+// Each sends up to kMostRequestsPerSecond.
+constexpr int kMostGeneratedTests = 3;
 constexpr Duration kBetweenHealthChecks = 2min;
 // A health check waits this long on a cluster that was slow lately: a component may be restarting.
 constexpr Duration kPatienceUnderLoad = 3min;
@@ -34,7 +36,9 @@ bool NeedsCapability(const Entry& entry, std::string_view capability) {
 
 // A cluster has only one API for external metrics.
 bool ServesMetrics(const Entry& entry) { return entry.area() == "autoscaling" && NeedsCapability(entry, "disruption"); }
-bool NeedsScheduler(const Entry& entry) { return RunsPods(entry) || entry.area() == "scheduling"; }
+bool NeedsScheduler(const Entry& entry) {
+  return RunsPods(entry) || entry.area() == "scheduling" || entry.id.starts_with("properties/scheduling/");
+}
 
 // Tests of other areas look at what controllers put into a new namespace, or always leave traces in it.
 bool SharesNamespace(const Entry& entry) {
@@ -194,6 +198,8 @@ bool GuestRun::MayStart(const Entry& entry) const {
     return std::ranges::count_if(running_, has_own) < options_.most_own_clusters;
   }
   if (!HasRoomForNamespace() && (spares_.empty() || !SharesNamespace(entry))) return false;
+  const auto is_generated = [this](const auto& test) { return IsGenerated(tests_.at(test.first)->id); };
+  if (IsGenerated(entry.id) && std::ranges::count_if(running_, is_generated) >= kMostGeneratedTests) return false;
   int pod_tests = 0;
   for (const auto& [index, began] : running_) {
     if (options_.has_own_cluster(*tests_.at(index))) continue;

@@ -63,7 +63,19 @@ Status WriteRun(const std::string& folder, const reports::RunRecord& run, const 
   for (const auto& [name, text] : files) {
     if (Status status = WriteReportFile(folder + "/" + name, text); !status.ok()) return status;
   }
+  for (const reports::TestResult& result : run.results) {
+    if (result.exploration.counterexample.empty()) continue;
+    const std::string text = std::string(kReportComment) + "# replay: " + result.recipe + "\n";
+    const std::string path = folder + "/" + CounterexampleName(result);
+    if (Status status = WriteReportFile(path, text + result.exploration.counterexample); !status.ok()) return status;
+  }
   return Status::Ok();
+}
+
+std::string CounterexampleName(const reports::TestResult& result) {
+  std::string name = "counterexample-" + result.id + "-" + result.backend + "-" + std::to_string(result.seed);
+  std::ranges::replace(name, '/', '-');
+  return name + ".yaml";
 }
 
 Status WriteRecordedRun(const std::string& folder, const history::Recording& recording,

@@ -24,6 +24,8 @@ struct OwnFiles {
   bool has_page = false;  // report.html is left as it is
 };
 Status WriteRun(const std::string& folder, const reports::RunRecord& run, const OwnFiles& own = {});
+// The file in which WriteRun saves the counterexample of a result that has one.
+std::string CounterexampleName(const reports::TestResult& result);
 
 // A recorded run and what its checkers said, as reports/run_files.h has it. Makes the folder when it is missing.
 Status WriteRecordedRun(const std::string& folder, const history::Recording& recording,

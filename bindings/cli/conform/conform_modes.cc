@@ -66,7 +66,8 @@ void AddActionModes(const ConformOptions& options, Modes& modes) {
     modes.push_back(
         {.name = "with --quick", .ignores = {"slow", "allow-disruptive"}, .refuses = {"id", "rerun-failed", "worlds"}});
   }
-  if (!options.worlds.empty()) modes.push_back({.name = "with --worlds", .ignores = {"seed", "seeds"}});
+  if (!options.worlds.empty())
+    modes.push_back({.name = "with --worlds", .ignores = {"seed", "seeds"}, .refuses = {"for"}});
 }
 
 }  // namespace

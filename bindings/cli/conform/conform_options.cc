@@ -29,6 +29,7 @@ struct Texts {
   std::string seed;
   std::string shard;
   std::string timeout;
+  std::string duration;
   std::string job_timeout;
   std::string rerun;
   std::string log_level;
@@ -51,6 +52,8 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.Text("pod-patch", &options.shape.pod_patch_file);
   flags.Integer("seeds", &options.seeds);
   flags.Text("seed", &texts.seed);
+  flags.DurationText("for", &texts.duration);
+  flags.Boolean("strict", &options.strict);
   flags.Boolean("faults", &options.shape.faults);
   flags.Text("experiment", &options.shape.experiment);
   flags.List("only", &options.selection.focus);
@@ -202,6 +205,7 @@ Status MakeSense(const Texts& texts, ConformOptions& options) {
     options.selection.shard = *shard;
   }
   if (Status status = ParseTime("timeout", texts.timeout, options.timeout); !status.ok()) return status;
+  if (Status status = ParseTime("for", texts.duration, options.duration); !status.ok()) return status;
   // There tests wait longer for single things than ours may take as a whole.
   if (options.backends[0] == Backend::kRemote || is_stock) options.job_timeout = 10min;
   if (options.shape.slow) options.job_timeout = 15min;
@@ -293,6 +297,7 @@ Status CheckTogether(const ConformOptions& options) {
   if (!remote && !options.clean_up.empty()) return Invalid("--clean-up works only with --kubeconfig");
   if (!remote && options.shape.quick && !options.list) return Invalid("--quick works only with --kubeconfig");
   if (!remote && options.print_rbac) return Invalid("--print-rbac works only with --backend remote");
+  if (options.duration > Duration(0) && options.backends.size() > 1) return Invalid("--for needs one --backend");
   if (options.seeds < 1) return Invalid("--seeds: expected at least 1");
   if (options.retries < 0 || options.retries > kMostRetries)
     return Invalid("--retries: expected 0 to " + std::to_string(kMostRetries));

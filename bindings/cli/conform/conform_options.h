@@ -19,8 +19,10 @@ struct ConformOptions {
   std::string worlds;      // file of kept worlds: these alone
   uint64_t seed = 1;
   int seeds = 1;
-  int jobs = 0;        // 0: as many as there are cores
-  Duration timeout{};  // of the whole command; 0: none
+  Duration duration{};  // further seeds are started for this long; 0: none
+  bool strict = false;  // known contradictions fail
+  int jobs = 0;         // 0: as many as there are cores
+  Duration timeout{};   // of the whole command; 0: none
   Duration job_timeout = 120s;
   std::string out;                      // run folder; "": runs/<time>
   std::string expected_failures;        // file; "": the ones we know of the server's version

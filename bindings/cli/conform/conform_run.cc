@@ -129,6 +129,7 @@ class ConformRun {
     if (plan.ok()) {
       plan_ = std::move(*plan);
       if (!options_.messages.empty()) plan_.exact_messages = options_.messages == "exact";
+      plan_.tolerates_contradictions = !options_.strict;
       is_planned_ = true;
       run_.results = plan_.settled;
     }
@@ -227,7 +228,7 @@ class ConformRun {
     {
       const Watchdog::Pause pause;
       run = Judged(std::move(run_));
-      run.findings = ConformanceFindings(run);
+      run.findings = ConformanceFindings(run, report_.directory());
       PrintSummary(run, hosts_, faults_, tls_worlds_);
       // The clean-up may take long, and the job may be killed meanwhile.
       if (MayLeaveObjects()) (void)WriteRun(report_.directory(), run);
@@ -338,15 +339,31 @@ class ConformRun {
       Take(index, ResultOfEnd(plan_.At(index).job, std::move(end)).result);
     };
     bool has_ended = pool.Run(take_next, work, take);
+    while (has_ended && AddSeed()) {
+      has_ended = RunEach(host, TestsOf(host, plan_.seeds - 1), work, take);
+    }
     // A simulated test would only do the same again.
     for (int retry = 0; retry < options_.retries && has_ended && !simulated; ++retry) {
-      JobPool again(env_, {.workers = Workers(host), .deadline = options_.job_timeout});
-      pool_ = &again;
-      std::map<size_t, const Entry*> tests = TestsToRepeat(host);
-      has_ended = again.Run(
-          [&] { return tests.empty() ? std::nullopt : std::optional(tests.extract(tests.begin()).key()); }, work, take);
+      has_ended = RunEach(host, TestsToRepeat(host), work, take);
     }
     pool_ = nullptr;
+  }
+
+  bool RunEach(BackendHost& host, std::map<size_t, const Entry*> tests, const auto& work, const auto& take) {
+    JobPool pool(env_, {.workers = Workers(host), .deadline = options_.job_timeout});
+    pool_ = &pool;
+    const bool has_ended = pool.Run(
+        [&] { return tests.empty() ? std::nullopt : std::optional(tests.extract(tests.begin()).key()); }, work, take);
+    pool_ = nullptr;
+    return has_ended;
+  }
+
+  // Extends the plan by another seed of each test, if --for has time left.
+  bool AddSeed() {
+    if (env_.Now() - started_ >= options_.duration || plan_.jobs.empty() || IsStopped()) return false;
+    ++plan_.seeds;
+    progress_.Expect(std::ssize(plan_.jobs));
+    return true;
   }
 
   bool IsTolerated(const reports::TestResult& result) const {
@@ -410,7 +427,7 @@ class ConformRun {
       if (auto result = guest.Judge(index, std::move(ended), ending)) Take(index, std::move(*result));
     };
     bool has_ended = !IsStopped() && pool.Run(take_next, work, judge);
-    for (int round = 1; round < plan_.seeds && has_ended && !guest.has_outage(); ++round) {
+    for (int round = 1; has_ended && !guest.has_outage() && (round < plan_.seeds || AddSeed()); ++round) {
       guest.Add(TestsOf(host, round));
       has_ended = pool.Run(take_next, work, judge);
     }

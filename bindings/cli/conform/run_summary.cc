@@ -5,6 +5,8 @@
 #include <map>
 #include <string>
 
+#include "bindings/cli/judging_flags.h"
+#include "conformance/engine/explorations.h"
 #include "conformance/engine/failure_list.h"
 #include "conformance/guest/guest_run.h"
 #include "reference/base/strings.h"
@@ -41,7 +43,7 @@ void PrintSummary(const RunRecord& run, const std::vector<std::unique_ptr<Backen
   for (const auto& host : hosts) {
     if (host->Guest() != nullptr) std::printf("%s", host->Guest()->summary().c_str());
   }
-  std::printf("%s", faults.Table().c_str());
+  std::printf("%s%s", faults.Table().c_str(), DescribeExplorations(run, IsVerbose()).c_str());
   for (const std::string& backend : run.backends) {
     std::map<Outcome, int> counts;
     for (const reports::TestResult& result : run.results) {

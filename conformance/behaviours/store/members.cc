@@ -20,7 +20,7 @@ struct Written {
 };
 
 // Puts keys until `count` were acknowledged. A put without answer may or may not have been done.
-void Write(Context& t, Store& store, const std::string& stem, int count, Written& written) {
+void WriteKeys(Context& t, Store& store, const std::string& stem, int count, Written& written) {
   Time deadline = t.cluster().env().Now() + 60s;
   for (int done = 0, tries = 0; done < count; ++tries) {
     std::string name = stem + std::to_string(tries);
@@ -92,16 +92,16 @@ BEHAVIOUR("store/members/nothing-acknowledged-is-lost-with-a-leader") {
   Store store(t);
   fixtures::FaultPort* faults = t.cluster().faults();
   Written written;
-  Write(t, store, "before-", 10, written);
+  WriteKeys(t, store, "before-", 10, written);
   // Whoever leads is among them; with each kill but one the leadership may change.
   for (int i = 0; i < kMembers; ++i) {
     t.Step("kill " + Member(i) + " in the middle of writing");
     Status killed = faults->Kill(Member(i));
     t.Expect(killed.ok(), "it is killed: " + killed.ToString());
-    Write(t, store, "without-" + std::to_string(i) + "-", 10, written);
+    WriteKeys(t, store, "without-" + std::to_string(i) + "-", 10, written);
     ExpectAllThere(t, store, written);
     (void)faults->Restart(Member(i));
-    Write(t, store, "with-" + std::to_string(i) + "-", 5, written);
+    WriteKeys(t, store, "with-" + std::to_string(i) + "-", 5, written);
     t.Sleep(3s);
   }
   ExpectAllThere(t, store, written);
@@ -112,7 +112,7 @@ BEHAVIOUR("store/members/all-killed-at-once-lose-nothing") {
   fixtures::FaultPort* faults = t.cluster().faults();
   Written written;
   for (int round = 0; round < 3; ++round) {
-    Write(t, store, "round-" + std::to_string(round) + "-", 10, written);
+    WriteKeys(t, store, "round-" + std::to_string(round) + "-", 10, written);
     t.Step("kill all members");
     for (int i = 0; i < kMembers; ++i) (void)faults->Kill(Member(i));
     t.Sleep(200ms);

@@ -1,0 +1,2 @@
+# Contradictions of the API machinery. conformance/trials/contradictions.h explains the keys.
+[]

@@ -1,0 +1,36 @@
+#include "conformance/trials/contradictions.h"
+
+#include <algorithm>
+
+#include "conformance/catalogue.h"
+#include "reference/api/codecs/json.h"
+
+namespace kp::conformance {
+
+// Generated from conformance/properties/contradictions/*.yaml, as JSON (kp_embed).
+std::vector<CatalogueFile> EmbeddedContradictions();
+
+const std::vector<Contradiction>& KnownContradictions() {
+  static const auto* const all = [] {
+    auto* list = new std::vector<Contradiction>();
+    for (const auto& [name, text] : EmbeddedContradictions()) {
+      const Result<api::Value> file = api::ParseJson(text);
+      CHECK(file.ok()) << name << ": " << file.status().message();
+      for (const api::Value& item : file->items()) {
+        list->push_back({item["name"].str(), item["model"].str(), item["target"].str(), item["seen"].str(),
+                         item["page"].str(), item["documented"].str(), item["observed"].str(), item["proposal"].str(),
+                         item["link"].str()});
+      }
+    }
+    return list;
+  }();
+  return *all;
+}
+
+const Contradiction& ContradictionNamed(std::string_view name) {
+  const auto found = std::ranges::find(KnownContradictions(), name, &Contradiction::name);
+  CHECK(found != KnownContradictions().end()) << "no contradiction is called " << name;
+  return *found;
+}
+
+}  // namespace kp::conformance
