@@ -26,5 +26,5 @@ install(FILES ${CMAKE_SOURCE_DIR}/LICENSE DESTINATION share/doc/kubeproof RENAME
 
 if(rapidcheck_FOUND)
   kp_script_test(bindings/cpp/package package_test.py COST 30 ARGUMENTS --build ${CMAKE_BINARY_DIR} --cmake ${CMAKE_COMMAND}
-                 --ninja ${CMAKE_MAKE_PROGRAM} --compiler ${CMAKE_CXX_COMPILER})
+                 --ninja ${CMAKE_MAKE_PROGRAM} --compiler ${CMAKE_CXX_COMPILER} --mutants ${KP_MUTANTS})
 endif()

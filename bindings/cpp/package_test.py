@@ -48,7 +48,20 @@ class Package(unittest.TestCase):
         return run(self.example, "--gtest_also_run_disabled_tests", f"--gtest_filter=Counter.DISABLED_{name}", code=1)
 
     def test_a_sound_subject_passes(self) -> None:
-        self.assertIn("[  PASSED  ] 2 tests.", run(self.example))
+        self.assertIn("[  PASSED  ] 2 tests.", run(self.example, "--gtest_filter=-Model.*"))
+
+    def model(self, *flags: str, code: int = 0) -> str:
+        script = 'MODEL_KUBECONFIG=$KUBECONFIG RC_PARAMS=seed=1 "$0" "--gtest_filter=Model.*"'
+        return run(Path(OPTIONS.build, "kubeproof"), *flags, "up", "--runtime=simulated", "--", "sh", "-c", script,
+                   self.example, code=code)
+
+    def test_a_model_passes_on_the_cluster_of_a_kubeconfig(self) -> None:
+        self.assertIn("[  PASSED  ] 1 test.", self.model())
+
+    def test_a_model_fails_on_a_cluster_that_breaks_its_rule(self) -> None:
+        if OPTIONS.mutants != "ON":
+            self.skipTest("this build has no mutants")
+        self.assertIn("Falsifiable", self.model("--mutant", "pod-qos-ignores-limits", code=1))
 
     def test_a_broken_subject_fails(self) -> None:
         output = self.control("WithoutResourceVersion")
@@ -78,6 +91,6 @@ class Package(unittest.TestCase):
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
-    for flag in ("--build", "--cmake", "--ninja", "--compiler"):
+    for flag in ("--build", "--cmake", "--ninja", "--compiler", "--mutants"):
         parser.add_argument(flag, required=True)
     unittest.main(argv=[sys.argv[0], *parser.parse_known_args(namespace=OPTIONS)[1]])

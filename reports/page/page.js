@@ -109,6 +109,8 @@
           .filter(Boolean).join(" · "))),
       result.message ? h("div", {class: "message"}, result.message) : null,
       result.recipe ? replayBox(result.recipe) : null,
+      result.exploration && result.exploration.counterexample
+        ? part("Counterexample", h("div", {class: "message"}, result.exploration.counterexample)) : null,
       result.steps.length ? part("Steps", stepList(result, isAudit ? logTone : undefined)) : null);
   }
 
@@ -159,6 +161,23 @@
     });
   }
 
+  // The totals of a model or a history check over all seeds.
+  function explorationView(b) {
+    const seeds = b.results.map((r) => r.exploration).filter((each) => each && each.trials);
+    if (!seeds.length) return null;
+    const total = (count) => seeds.reduce((sum, each) => sum + (count(each) || 0), 0);
+    const counts = (key) => [...new Set(seeds.flatMap((each) => Object.keys(each[key])))].sort()
+      .map((name) => `${name}: ${total((each) => each[key][name])}`).join(", ");
+    const unused = seeds[0].never_generated.filter((option) => seeds.every((each) => each.never_generated.includes(option)));
+    const outermost = unused.filter((option) => !unused.some((outer) => option.startsWith(outer + ".") || option.startsWith(outer + "=")));
+    const without = total((each) => each.without_verdict);
+    return part("Generated inputs", h("dl", {class: "story"}, [
+      ["Judged", plural(total((each) => each.trials), b.area === "histories" ? "operation" : "trial") + (without ? `; ${without} more had no verdict` : "")],
+      ["Seen", counts("outcomes")], ["Known", counts("contradictions")],
+      ["Never", outermost.length ? outermost.map((option) => h("div", {class: "mono"}, option)) : ""]]
+      .filter(([, content]) => content).map(([label, content]) => [h("dt", {}, label), h("dd", {}, content)])));
+  }
+
   function story(b) {
     const n = b.note;
     if (!n) return h("div", {}, h("p", {class: "muted"}, "This run has no description of the test."));
@@ -167,6 +186,7 @@
       n.source.length ? h("h3", {}, "Expected behaviour") : null,
       h("dl", {class: "story"}, [["Given", n.given], ["When", n.when], [n.given || n.when ? "Then" : "Claim", n.then]]
         .filter(([, text]) => text).map(([label, text]) => [h("dt", {}, label), h("dd", {}, text)])),
+      explorationView(b),
       n.basis ? [h("h3", {}, "Basis"), h("p", {}, BASES.get(n.basis) || n.basis)] : null,
       n.source.length ? [h("h3", {}, n.source.length === 1 ? "Source" : "Sources"),
         h("ul", {class: "sources"}, n.source.map((s) => h("li", {}, s.id === s.page ? null : h("span", {class: "tag"}, s.id),

@@ -7,6 +7,7 @@
 #include "fixtures/backends/start_cluster.h"
 #include "fixtures/install/manifests.h"
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/kubeconfig/kubeconfig_login.h"
 #include "reference/api/codecs/plain_text.h"
 
 namespace kubeproof {
@@ -50,6 +51,23 @@ Cluster::Cluster(const ClusterOptions& options) {
   std::unique_ptr<fixtures::Cluster> cluster = Must(fixtures::StartCluster(simulated));
   const kp::Time start = cluster->env().Now();
   state_ = std::make_shared<State>(State{options, broken, std::move(cluster), start});
+}
+
+Cluster Cluster::Connect(const std::string& kubeconfig, const std::string& context) { return {kubeconfig, context}; }
+
+Cluster::Cluster(const std::string& kubeconfig, const std::string& context) {
+  // An empty path usually comes from a variable that is not set, and must not select another cluster.
+  if (kubeconfig.empty()) throw Error("Connect needs the path of a kubeconfig");
+  const auto login =
+      std::make_shared<kp::cli::KubeconfigLogin>(Must(kp::cli::KubeconfigLogin::Read(kubeconfig, context)));
+  const auto renew = [login] {
+    login->Refused();
+    return login->LogIn();
+  };
+  std::unique_ptr<fixtures::Cluster> cluster =
+      Must(fixtures::StartCluster(fixtures::RemoteClusterOptions{.client = Must(login->LogIn()), .renew = renew}));
+  const kp::Time start = cluster->env().Now();
+  state_ = std::make_shared<State>(State{{}, nullptr, std::move(cluster), start});
 }
 
 client::ObjectRef Cluster::State::CollectionOf(const Ref& ref) {
@@ -113,12 +131,16 @@ std::vector<Value> Cluster::List(const Ref& kind, const std::string& label_selec
   return objects;
 }
 
-Value Cluster::Create(const Value& object) {
+Value Cluster::State::Create(const Value& object, const client::WriteOptions& write) {
   const api::Value& content = ValueAccess::Unwrap(object);
-  const client::ObjectRef ref = state_->CollectionOf(RefOf(content));
-  fixtures::Cluster& cluster = *state_->cluster;
-  return ValueAccess::Wrap(Request(
-      cluster, [&](auto done) { cluster.client().Create(ref, content, {.field_validation = "Strict"}, done); }));
+  const client::ObjectRef ref = CollectionOf(RefOf(content));
+  return ValueAccess::Wrap(Request(*cluster, [&](auto done) { cluster->client().Create(ref, content, write, done); }));
+}
+
+Value Cluster::Create(const Value& object) { return state_->Create(object, {.field_validation = "Strict"}); }
+
+Value Cluster::DryRun(const Value& object) {
+  return state_->Create(object, {.dry_run = true, .field_validation = "Strict"});
 }
 
 Value Cluster::Update(const Value& object) {

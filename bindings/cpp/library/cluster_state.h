@@ -28,6 +28,7 @@ struct Cluster::State {
   kp::client::ObjectRef CollectionOf(const Ref& ref);
   kp::client::ObjectRef Resolve(const Ref& ref);
   void Apply(std::string_view yaml, const std::string& source);
+  Value Create(const Value& object, const kp::client::WriteOptions& write);
 
   ClusterOptions options;
   std::shared_ptr<kp::chaos::BrokenApi> api;

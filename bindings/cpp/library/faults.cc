@@ -78,6 +78,7 @@ void RequireEffect(const InjectedFault& fault, kp::reports::Claim& claim) {
 void Cluster::Inject(std::string_view fault, const std::function<void()>& body) {
   if (!body) throw Error("Inject needs a function to run while the fault is held");
   kp::fixtures::Cluster& cluster = *state_->cluster;
+  if (cluster.backend() != kp::fixtures::Backend::kSim) throw Error("Inject works only on a simulated cluster");
   const chaos::Experiment experiment = ExperimentOf(*this, fault);
   const chaos::PlannedBreak& plan = experiment.faults.front();
   if (plan.api && !state_->options.api_faults) throw Error(plan.ToString() + " needs ClusterOptions::api_faults");

@@ -1,7 +1,7 @@
 // Tests of Kubernetes applications in C++17 or later, with any test framework.
 //
-// The cluster is simulated inside the calling process. Its time passes only during the calls of this library, and a
-// seed always gives the same run. Only one thread of a process at a time may use the library.
+// By default, the cluster is simulated inside the calling process. Its time passes only during the calls of this
+// library, and a seed always gives the same run. Only one thread of a process at a time may use the library.
 #pragma once
 
 #include <chrono>
@@ -130,6 +130,9 @@ class Cluster {
  public:
   // Returns when all nodes are ready.
   explicit Cluster(const ClusterOptions& options = {});
+  // Your own cluster instead, on which time is real and Inject throws an Error. Nothing is cleaned up afterwards.
+  // An empty `context` stands for the current one.
+  static Cluster Connect(const std::string& kubeconfig, const std::string& context = "");
   Cluster(const Cluster&) = delete;
   Cluster& operator=(const Cluster&) = delete;
 
@@ -147,6 +150,8 @@ class Cluster {
   // Fails with the code 409 if the object has a resourceVersion that is out of date.
   Value Update(const Value& object);
   void Delete(const Ref& object);
+  // Returns the object as Create would store it, after defaulting and admission, but stores nothing.
+  Value DryRun(const Value& object);
 
   // The simulated time since the cluster became ready.
   Duration Now() const;
@@ -165,6 +170,8 @@ class Cluster {
  private:
   friend class History;
   struct State;
+
+  Cluster(const std::string& kubeconfig, const std::string& context);
 
   std::shared_ptr<State> state_;
 };
