@@ -56,7 +56,7 @@ class ModelRun {
       Context& lane = lanes_.emplace_back(t_, cluster_, t_.random().Next());
       if (model_.own_namespaces) lane.UseOwnNamespace();
     }
-    cluster_.Concurrently(model_.at_once, [this](int lane) { Explore(lanes_[static_cast<size_t>(lane)]); });
+    cluster_.Concurrently(model_.at_once, [this](int lane) { Explore(static_cast<size_t>(lane)); });
     ListUnusedOptions();
     if (failure_) Report();
     RequireEvidence();
@@ -79,8 +79,8 @@ class ModelRun {
     return started_ < kMostMultiple * model_.trials && (!HasEnoughVerdicts() || !MissingOutcomes().empty());
   }
 
-  void Explore(Context& lane) {
-    if (model_.own_namespaces) (void)lane.ns();
+  void Explore(size_t lane) {
+    if (model_.own_namespaces) (void)lanes_[lane].ns();
     reports::Exploration& exploration = t_.exploration();
     while (WantsMore()) {
       const uint64_t seed = StableHash(t_.id() + "#" + std::to_string(started_++), t_.generation().seed);
@@ -100,8 +100,9 @@ class ModelRun {
     }
   }
 
-  Ending Play(Context& lane, const Input& input) {
-    Trial trial(lane, cluster_, lane.random().Next());
+  Ending Play(size_t index, const Input& input) {
+    Context& lane = lanes_[index];
+    Trial trial(lane, cluster_, lane.random().Next(), index);
     Ending ending;
     try {
       model_.check(trial, trial.Filled(input.value()));
@@ -153,7 +154,7 @@ class ModelRun {
       while (next < candidates.size() && failures.empty() && has_budget()) {
         const size_t own = next++;
         if (!tried_.insert(api::ToJson(candidates[own].value())).second) continue;
-        Ending ending = Play(lanes_[static_cast<size_t>(lane)], candidates[own]);
+        Ending ending = Play(static_cast<size_t>(lane), candidates[own]);
         if (ending.failure && ending.failure->IsLike(*failure_)) failures.emplace(own, *std::move(ending.failure));
       }
     });

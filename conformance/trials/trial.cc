@@ -22,8 +22,8 @@ void Replace(std::string& text, std::string_view from, const std::string& to) {
 
 }  // namespace
 
-Trial::Trial(Context& parent, fixtures::Cluster& cluster, uint64_t seed)
-    : Context(parent, cluster, seed), prefix_(UniqueName("t")) {}
+Trial::Trial(Context& parent, fixtures::Cluster& cluster, uint64_t seed, size_t lane)
+    : Context(parent, cluster, seed), lane_(lane), prefix_(UniqueName("t")) {}
 
 Value Trial::Filled(const Value& value) {
   std::string json = api::ToJson(value);

@@ -28,7 +28,10 @@ struct Violation {
 
 class Trial : public Context {
  public:
-  Trial(Context& parent, fixtures::Cluster& cluster, uint64_t seed);
+  Trial(Context& parent, fixtures::Cluster& cluster, uint64_t seed, size_t lane);
+
+  // A number below the model's `at_once`. No other trial has it until the objects of this one are deleted.
+  size_t lane() const { return lane_; }
 
   // Trials share a namespace. This prefix begins the name of each object, and is the value of the labels by which
   // the trial selects its own objects. It stands for "$T" in the input, and the namespace for "$NS".
@@ -62,6 +65,7 @@ class Trial : public Context {
   int64_t checks() const { return checks_; }
 
  private:
+  size_t lane_;
   std::string prefix_;
   std::set<std::string> outcomes_;
   int64_t checks_ = 0;
