@@ -3,11 +3,13 @@
 #include <fnmatch.h>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
+#include "reference/base/wildcards.h"
 
 namespace kp::reports {
 namespace {
@@ -23,6 +25,13 @@ Status BadEntry(std::string why) { return {Code::kInvalidArgument, std::move(why
 
 std::string DayOf(WallTime time) { return FormatRfc3339(time).substr(0, sizeof "2006-01-02" - 1); }
 
+bool IsOnlyStars(std::string_view pattern) { return pattern.find_first_not_of('*') == std::string_view::npos; }
+
+bool AcceptsEverything(const Entry& entry) {
+  return std::ranges::all_of(std::array{entry.rule, entry.object, entry.field, entry.check, entry.file, entry.words},
+                             IsOnlyStars);
+}
+
 Result<Entry> ParseEntry(const Value& item, WallTime now) {
   Entry entry;
   for (const auto& [key, value] : item.members()) {
@@ -35,6 +44,9 @@ Result<Entry> ParseEntry(const Value& item, WallTime now) {
     entry.*known->second = Trim(value.AsString());
   }
   if (!item.Has("finding") || !item.Has("reason")) return BadEntry("expected the keys finding and reason");
+  if (AcceptsEverything(entry)) {
+    return BadEntry("it would accept every finding; name a rule, or add an object, a field, a check or a file");
+  }
   if (entry.until.empty()) return entry;
   const auto day = ParseRfc3339(entry.until + "T00:00:00Z");
   if (!day.ok() || DayOf(*day) != entry.until) return BadEntry("until: expected a day such as 2027-06-30");
@@ -69,18 +81,6 @@ std::string NameOfEntry(const Entry& entry) {
 }
 
 }  // namespace
-
-bool MatchesWildcards(std::string_view pattern, std::string_view text) {
-  const std::vector<std::string_view> parts = Split(pattern, '*');
-  if (parts.size() <= 1) return pattern == text;
-  if (!ConsumePrefix(text, parts.front())) return false;
-  for (size_t i = 1; i + 1 < parts.size(); ++i) {
-    const size_t at = text.find(parts[i]);
-    if (at == std::string_view::npos) return false;
-    text.remove_prefix(at + parts[i].size());
-  }
-  return text.ends_with(parts.back());
-}
 
 Result<Acceptance> Acceptance::Parse(std::string_view text, const Options& options) {
   Acceptance acceptance;
@@ -132,6 +132,8 @@ std::vector<std::string> Acceptance::Warnings() const {
   std::vector<std::string> warnings;
   std::vector<std::string> unused;
   for (const Entry& entry : entries_) {
+    // Only the older format gets here, because earlier releases allowed it.
+    if (AcceptsEverything(entry)) warnings.push_back("the pattern " + NameOfEntry(entry) + " accepts every finding");
     if (entry.has_expired) warnings.push_back(NameOfEntry(entry) + " was accepted only until " + entry.until);
     if (!entry.has_expired && !entry.is_used) unused.push_back(NameOfEntry(entry));
   }

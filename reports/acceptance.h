@@ -19,9 +19,6 @@
 
 namespace kp::reports {
 
-// Whether `pattern`, in which * stands for any text, matches the whole of `text`.
-bool MatchesWildcards(std::string_view pattern, std::string_view text);
-
 class Acceptance {
  public:
   struct Entry {
@@ -43,7 +40,7 @@ class Acceptance {
     bool allows_patterns = false;
   };
 
-  // Returns kInvalidArgument with the entry that is wrong.
+  // Returns kInvalidArgument with the entry that is wrong. An entry that would accept every finding is wrong.
   static Result<Acceptance> Parse(std::string_view text, const Options& options);
   // The entry that accepts this finding and no other, with a placeholder for the reason.
   static std::string EntryFor(const Finding& finding);
@@ -53,7 +50,7 @@ class Acceptance {
   std::string ReasonFor(const Finding& finding) const;
   // Sets `accepted` to that reason, unless the finding has one, and records which entries have matched.
   void Mark(Finding& finding);
-  // A clause for each entry that has expired, and one for all entries that Mark has not used.
+  // A clause for each entry that has expired or accepts everything, and one for all entries that Mark has not used.
   std::vector<std::string> Warnings() const;
 
  private:

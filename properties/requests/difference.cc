@@ -6,6 +6,7 @@
 
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
+#include "reference/base/wildcards.h"
 
 namespace kp::requests {
 namespace {
@@ -85,28 +86,6 @@ std::string Signature(const Request& request, const std::vector<Difference>& dif
   return shown <= 2 ? text : text + " and " + std::to_string(shown - 2) + " more";
 }
 
-bool Matches(std::string_view pattern, std::string_view text) {
-  size_t after_star = std::string_view::npos;  // where to go on when what follows the last '*' does not fit
-  size_t tried = 0;
-  size_t p = 0;
-  size_t t = 0;
-  while (t < text.size()) {
-    if (p < pattern.size() && pattern[p] == '*') {
-      after_star = ++p;
-      tried = t;
-    } else if (p < pattern.size() && pattern[p] == text[t]) {
-      ++p;
-      ++t;
-    } else if (after_star != std::string_view::npos) {
-      p = after_star;
-      t = ++tried;
-    } else {
-      return false;
-    }
-  }
-  return pattern.find_first_not_of('*', p) == std::string_view::npos;
-}
-
 Result<KnownDifferences> KnownDifferences::Parse(std::string_view yaml) {
   constexpr std::array kParts = {"request", "at", "first", "second"};  // no difference has them beside its name
   constexpr std::array kFields = {"difference", "request", "at", "first", "second", "answer", "reason"};
@@ -138,17 +117,19 @@ Result<KnownDifferences> KnownDifferences::Parse(std::string_view yaml) {
 }
 
 bool KnownDifferences::Explains(const Entry& entry, const std::string& request, const Difference& difference) {
-  const auto fits = [&](const std::string& place) { return Matches(place, difference.at); };
-  if (!Matches(entry.request, request) || std::none_of(entry.at.begin(), entry.at.end(), fits)) return false;
+  const auto fits = [&](const std::string& place) { return MatchesWildcards(place, difference.at); };
+  if (!MatchesWildcards(entry.request, request) || std::none_of(entry.at.begin(), entry.at.end(), fits)) return false;
   for (size_t side : {0, 1}) {
-    if (!entry.texts[side].empty() && !Matches(entry.texts[side], TextOf(difference.values[side]))) return false;
+    if (!entry.texts[side].empty() && !MatchesWildcards(entry.texts[side], TextOf(difference.values[side])))
+      return false;
   }
   return true;
 }
 
 std::string KnownDifferences::ReasonOf(std::string_view signature) const {
   for (const Entry& entry : entries_) {
-    if (!entry.difference.empty() && entry.answer.empty() && Matches(entry.difference, signature)) return entry.reason;
+    if (!entry.difference.empty() && entry.answer.empty() && MatchesWildcards(entry.difference, signature))
+      return entry.reason;
   }
   for (const auto& source : sources_) {
     if (std::string reason = source(signature); !reason.empty()) return reason;
@@ -160,10 +141,11 @@ std::vector<std::string> KnownDifferences::Explain(const Request& request, const
                                                    const Value& answer) const {
   const std::string described = Describe(request);
   const std::string whole = api::ToJson(answer);
-  const auto fits = [&](const Entry& entry) { return entry.answer.empty() || Matches(entry.answer, whole); };
+  const auto fits = [&](const Entry& entry) { return entry.answer.empty() || MatchesWildcards(entry.answer, whole); };
   const std::string signature = Signature(request, differences);
   for (const Entry& entry : entries_) {
-    if (!entry.difference.empty() && fits(entry) && Matches(entry.difference, signature)) return {entry.reason};
+    if (!entry.difference.empty() && fits(entry) && MatchesWildcards(entry.difference, signature))
+      return {entry.reason};
   }
   if (std::string reason = ReasonOf(signature); !reason.empty()) return {reason};
   const auto explains = [&](const Entry& entry, const Difference& difference) {

@@ -57,7 +57,4 @@ class KnownDifferences {
   std::vector<std::function<std::string(std::string_view)>> sources_;
 };
 
-// Whether `*`, for any text, and the other characters of the pattern make up the text.
-bool Matches(std::string_view pattern, std::string_view text);
-
 }  // namespace kp::requests

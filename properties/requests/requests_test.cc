@@ -8,6 +8,7 @@
 #include "properties/requests/normal_form.h"
 #include "properties/requests/shrink.h"
 #include "reference/api/codecs/json.h"
+#include "reference/base/wildcards.h"
 
 namespace kp::requests {
 namespace {
@@ -313,12 +314,12 @@ TEST(KnownDifferences, MayDependOnTheWholeAnswer) {
   EXPECT_TRUE(known->Explain({}, differences, Json(R"({"body":{"gone":false}})")).empty());
 }
 
-TEST(Matches, TakesAnyTextForAStar) {
-  EXPECT_TRUE(Matches("a*c*", "abbcd"));
-  EXPECT_TRUE(Matches("*bc", "abcbc"));
-  EXPECT_TRUE(Matches("*", ""));
-  EXPECT_FALSE(Matches("a*c", "abbcd"));
-  EXPECT_FALSE(Matches("abc", "ab"));
+TEST(MatchesWildcards, TakesAnyTextForAStar) {
+  EXPECT_TRUE(MatchesWildcards("a*c*", "abbcd"));
+  EXPECT_TRUE(MatchesWildcards("*bc", "abcbc"));
+  EXPECT_TRUE(MatchesWildcards("*", ""));
+  EXPECT_FALSE(MatchesWildcards("a*c", "abbcd"));
+  EXPECT_FALSE(MatchesWildcards("abc", "ab"));
 }
 
 // It needs the creation of "b" and the entry "two" of the patch.

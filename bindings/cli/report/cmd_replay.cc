@@ -8,6 +8,7 @@
 #include "bindings/cli/component.h"
 #include "fixtures/options/command_table.h"
 #include "fixtures/options/flags.h"
+#include "reference/base/wildcards.h"
 #include "reports/literal_text.h"
 #include "reports/replay_command.h"
 #include "reports/run_findings.h"
@@ -22,7 +23,7 @@ constexpr std::string_view kReplay = "replay";
 reports::Findings Replayable(const reports::RunRecord& run, const std::string& only) {
   reports::Findings matching = reports::FindingsOf(run);
   std::erase_if(matching, [&](const reports::Finding& finding) {
-    return finding.replay.empty() || !reports::MatchesWildcards(only, finding.rule);
+    return finding.replay.empty() || !MatchesWildcards(only, finding.rule);
   });
   reports::Findings first;
   for (const reports::Findings& group : reports::GroupByCause(matching)) first.push_back(group.front());

@@ -147,6 +147,11 @@ def test_a_session_passes_if_all_of_its_findings_are_accepted(tmp_path, workers)
     assert results["findings"][0]["accepted"] == "It is known."
 
 
+def test_an_entry_that_accepts_everything_is_refused(tmp_path):
+    code, output, results = session(tmp_path, [{"finding": "*"}])
+    assert code == pytest.ExitCode.USAGE_ERROR and "every finding" in output and results is None, output
+
+
 def test_an_expired_entry_accepts_nothing_and_a_wrong_file_is_refused(tmp_path):
     code, output, results = session(tmp_path, [{"finding": "invalid-history", "objetc": "a"}])
     assert code == pytest.ExitCode.USAGE_ERROR and "objetc" in output and results is None, output

@@ -9,6 +9,7 @@
 #include "properties/requests/player.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
+#include "reference/base/wildcards.h"
 
 namespace kp::requests {
 namespace {
@@ -169,7 +170,8 @@ class Sweep {
     std::vector<FieldChange> changes = {FieldChange()};
     for (FieldChange& change : FieldChangesOf(object, sample.documents)) {
       const bool is_status = sample.has_status && change.path.front() == FieldChange::Step("status");
-      if (is_status == in_status && Matches(options_.field, change.Field())) changes.push_back(std::move(change));
+      if (is_status == in_status && MatchesWildcards(options_.field, change.Field()))
+        changes.push_back(std::move(change));
     }
     if (changes.size() > 1) result_.is_field_known = true;
     return changes;

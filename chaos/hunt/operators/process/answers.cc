@@ -3,7 +3,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
-#include "reports/acceptance.h"
+#include "reference/base/wildcards.h"
 
 namespace kp::chaos::operators {
 namespace {
@@ -53,7 +53,7 @@ Result<PodAnswers> PodAnswers::Parse(std::string_view yaml) {
 
 std::optional<PodAnswer> PodAnswers::Find(PodAnswer::Kind kind, const std::string& question) const {
   for (const PodAnswer& answer : answers_) {
-    if (answer.kind == kind && reports::MatchesWildcards("*" + answer.pattern + "*", question)) return answer;
+    if (answer.kind == kind && MatchesWildcards("*" + answer.pattern + "*", question)) return answer;
   }
   return std::nullopt;
 }

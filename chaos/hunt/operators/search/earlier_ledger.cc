@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "reference/base/strings.h"
-#include "reports/acceptance.h"
+#include "reference/base/wildcards.h"
 
 namespace kp::chaos::operators {
 namespace {
@@ -70,7 +70,7 @@ Finding Parsed(std::string_view text, const std::vector<std::string>& evidence) 
               .field = "status.conditions[" + finding.field + "].status"};
   }
   finding.rule = std::ranges::find_if(kPredicates, [text](const auto& each) {
-                   return reports::MatchesWildcards(each.first, text);
+                   return MatchesWildcards(each.first, text);
                  })->second;
   return finding;
 }

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "reference/base/strings.h"
-#include "reports/acceptance.h"
+#include "reference/base/wildcards.h"
 
 namespace kp::chaos::operators {
 namespace {
@@ -30,7 +30,7 @@ std::string PermissionText(const std::string& verb, const std::string& group, co
 
 UnusedPermissions UnusedPermissionsOf(const ShippedOperator& shipped, const std::set<std::string>& used) {
   const auto is_used = [&](const std::string& pattern) {
-    return std::ranges::any_of(used, [&](const std::string& each) { return reports::MatchesWildcards(pattern, each); });
+    return std::ranges::any_of(used, [&](const std::string& each) { return MatchesWildcards(pattern, each); });
   };
   std::map<std::string, std::set<std::string>> verbs;
   for (const Value& role : shipped.objects) {
