@@ -86,6 +86,24 @@ TEST(Acceptance, RefusesMistakesAlsoWherePatternsAreAllowed) {
   }
 }
 
+TEST(Acceptance, RefusesAnEntryThatAcceptsEverything) {
+  for (const std::string keys : {"finding: '*'", "finding: ' ** '", "finding: '*', until: 2027-07-01",
+                                 "finding: '*', object: '*', field: '*', check: '*', file: '**'"}) {
+    EXPECT_THAT(Acceptance::Parse("- {reason: r, " + keys + "}", {}).status().message(), HasSubstr("every finding"));
+  }
+  for (const std::string key : {"object", "field", "check", "file"}) {
+    EXPECT_TRUE(Tolerated(RunWith({WrongPort()}), "- {finding: '*', reason: r, " + key + ": '*e*'}").passed()) << key;
+  }
+}
+
+TEST(Acceptance, WarnsOfAPatternOfEarlierOperatorHuntsThatAcceptsEverything) {
+  Acceptance acceptance = Accepting("*\n", true);
+  Finding finding = WrongPort();
+  acceptance.Mark(finding);
+  EXPECT_FALSE(finding.fails());
+  EXPECT_THAT(acceptance.Warnings(), ElementsAre(HasSubstr("every finding")));
+}
+
 TEST(Acceptance, ReadsThePatternsOfEarlierOperatorHunts) {
   EXPECT_NE(Accepting("# ports\nweb: spec.*is 80\n", true).ReasonFor(WrongPort()), "");
   EXPECT_EQ(Accepting("# ports\nweb: spec.*is 80\n", true).ReasonFor(WrongPort("db")), "");
@@ -115,7 +133,14 @@ TEST(Tolerate, ExpectsAResultToFailOnlyIfAllOfItsFindingsAreAccepted) {
 TEST(Tolerate, CreatesNoEvidence) {
   RunRecord run = RunWith({WrongPort()});
   run.claim.Needs("faults had an effect", {.count = 0});
-  EXPECT_EQ(Tolerated(run, "- {finding: '*', reason: r}").exit_code(), 4);
+  EXPECT_EQ(Tolerated(run, "- {finding: differs, reason: r}").exit_code(), 4);
+}
+
+TEST(Tolerate, LetsNoRunWithAMutantPass) {
+  RunRecord run = RunWith({WrongPort()});
+  run.mutant = "bind-twice";
+  EXPECT_TRUE(Tolerated(run, "- {finding: differs, reason: r}").failed());
+  EXPECT_TRUE(Tolerated(run, "", {WrongPort()}).failed());
 }
 
 TEST(Tolerate, AcceptsAResultOnlyOnItsOwnBackend) {

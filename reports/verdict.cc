@@ -129,6 +129,10 @@ Verdict VerdictOf(const RunRecord& run) {
   if (const auto known = std::ranges::count_if(run.findings, IsAccepted); known > 0) {
     claim.Limit(std::to_string(known) + (known == 1 ? " finding was accepted" : " findings were accepted"));
   }
+  const auto is_excused = [](const Finding& each) { return each.severity == Severity::kFailure && IsAccepted(each); };
+  if (!run.mutant.empty() && claim.refutations.empty() && std::ranges::any_of(run.findings, is_excused)) {
+    claim.Refute("accepted failures still fail a run with the mutant " + run.mutant);
+  }
   if (!run.aborted.empty()) claim.Doubt("the run ended early: " + run.aborted);
   const std::string inconclusive = Describe(run, Outcome::kInconclusive);
   if (!inconclusive.empty() && !claim.allows_inconclusive) {

@@ -58,6 +58,7 @@ int Conclude(std::string_view command, reports::RunRecord run, const Conclusion&
   CHECK(!run.claim.statement.empty()) << command << " has no claim";
   if (run.duration == Duration(0)) run.duration = WallClock() - run.started;
   ApplyTolerance(run);
+  if (!run.mutant.empty() && reports::Passed(run)) run.claim.Limit("the mutant " + run.mutant + " was not detected");
   for (const std::string& warning : AcceptedFindings().Warnings()) {
     if (conclusion.is_last) Complain(command, "warning: " + warning, kUsage);
   }

@@ -129,8 +129,10 @@ class Hunt(unittest.TestCase):
         self.hunt(1, *flags, "--out=first", mutant=mutant)
         findings = json.loads((self.directory / "first/results.json").read_text())["findings"]
         (self.directory / "accepted.yaml").write_text("".join(finding["patch"] for finding in findings))
-        self.assertIn("accepted: WHY", self.hunt(0, *flags, "--accept=accepted.yaml", mutant=mutant))
-        self.assertIn("in the baseline too", self.hunt(0, *flags, "--baseline=first", mutant=mutant))
+        for flag, excuse in ("--accept=accepted.yaml", "accepted: WHY"), ("--baseline=first", "in the baseline too"):
+            output = self.hunt(1, *flags, flag, mutant=mutant)
+            self.assertIn(excuse, output)
+            self.assertIn("FAIL: accepted failures still fail", output, "only the mutant fails the run")
 
     def test_a_known_finding_with_a_common_signature_does_not_hide_other_bugs(self):
         flags = ["--replay", "dependent-of-a-replaced-owner-is-kept"]
