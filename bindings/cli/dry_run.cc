@@ -5,15 +5,13 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/judging_flags.h"
-#include "reference/api/codecs/json.h"
 #include "reports/literal_text.h"
 
 namespace kp::cli {
 
 int PrintDryRun(const std::string& action, const std::vector<std::string>& items) {
   const api::Value list = api::Value::Array(std::vector<api::Value>(items.begin(), items.end()));
-  if (PrintIfJsonIsWanted(api::ToPrettyJson(api::Obj({{"action", action}, {"items", list}})) + "\n"))
-    return kNothingToJudge;
+  if (AddToPlanIfJsonIsWanted(api::Obj({{"action", action}, {"items", list}}))) return kNothingToJudge;
   std::printf("would %s%s\n", reports::Printable(action).c_str(), items.empty() ? "" : ":");
   for (const std::string& item : items) std::printf("  %s\n", reports::Printable(item).c_str());
   return kNothingToJudge;

@@ -16,8 +16,10 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/version.h"
 #include "fixtures/options/flags.h"
+#include "fixtures/options/stock_release.h"
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/secrets/redaction.h"
+#include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/render.h"
 #include "reports/run_findings.h"
@@ -34,6 +36,7 @@ struct Judging {
   reports::Acceptance acceptance;
   reports::Findings baseline;
   bool lacks_baseline = false;  // --baseline is an empty directory
+  api::Value plan;              // of a dry run
   std::string output;
   bool has_concluded = false;
 };
@@ -87,6 +90,8 @@ Status ApplyFlags(TakenFlags& taken, Judging& judging) {
   judging.has_own_json = taken.own["o"] == "json";
   if (!judging.format.empty() && judging.format != "json" && judging.format != "sarif")
     return BadFlag("-o: expected text, json or sarif, got " + Quote(judging.format));
+  const bool is_dry_run = taken.own.contains("dry-run") && ParseBool(taken.own["dry-run"]).value_or(true);
+  OnMissingRelease(is_dry_run ? MissingRelease::kAssume : MissingRelease::kInstall);
   if (const std::string path = taken.shared["baseline"]; !path.empty()) {
     auto earlier = ReadBaselineRun(path, taken.own["out"]);
     if (!earlier.ok()) return earlier.status();
@@ -178,9 +183,22 @@ std::string SarifOf(const reports::RunRecord& run) {
                                                   .is_complete = verdict.passed() || verdict.failed()}));
 }
 
+bool IsJsonWanted() { return OfThisProcess().format == "json" || OfThisProcess().has_own_json; }
+
+bool AddToPlanIfJsonIsWanted(const api::Value& part) {
+  if (!IsJsonWanted()) return false;
+  api::Value& plan = OfThisProcess().plan;
+  for (const auto& [key, value] : part.members()) {
+    std::vector<api::Value> joined(plan[key.text()].items().begin(), plan[key.text()].items().end());
+    joined.insert(joined.end(), value.items().begin(), value.items().end());
+    plan = plan.With(key.text(), value.is_array() ? api::Value::Array(std::move(joined)) : value);
+  }
+  return PrintIfJsonIsWanted(api::ToPrettyJson(plan) + "\n");
+}
+
 bool PrintIfJsonIsWanted(const std::string& json) {
+  if (!IsJsonWanted()) return false;
   Judging& judging = OfThisProcess();
-  if (judging.format != "json" && !judging.has_own_json) return false;
   judging.has_concluded = true;
   judging.output = json;
   return true;

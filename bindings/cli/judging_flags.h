@@ -7,6 +7,7 @@
 #include <string>
 
 #include "fixtures/options/command_table.h"
+#include "reference/api/value.h"
 #include "reports/acceptance.h"
 #include "reports/results.h"
 #include "reports/terminal.h"
@@ -36,6 +37,10 @@ std::string SarifOf(const reports::RunRecord& run);
 
 // For a command that ends without a verdict. With -o json, this text becomes its output, and the result is true.
 bool PrintIfJsonIsWanted(const std::string& json);
+// The same for the plan of a dry run, which has at least the keys `action` and `items`. The lists of several parts are
+// joined.
+bool AddToPlanIfJsonIsWanted(const api::Value& part);
+bool IsJsonWanted();
 
 // Conclude calls it. The last run is the one that -o prints.
 void KeepForOutput(const reports::RunRecord& run, const std::string& own_fields);

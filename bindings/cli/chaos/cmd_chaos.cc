@@ -13,6 +13,7 @@
 #include "bindings/cli/chaos/write_objects.h"
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "bindings/cli/judging_flags.h"
 #include "bindings/cli/report/compare_runs.h"
 #include "bindings/cli/subcommand.h"
 #include "chaos/experiments/host/experiment_file.h"
@@ -105,6 +106,38 @@ void Show(const Experiment& experiment, const std::vector<chaos::PlannedStep>& s
   }
 }
 
+api::Value PlanValue(const Experiment& experiment, const std::vector<chaos::PlannedStep>& steps) {
+  const auto list = [](const std::vector<std::string>& texts) {
+    return api::Value::Array(std::vector<api::Value>(texts.begin(), texts.end()));
+  };
+  std::vector<std::string> items;
+  std::vector<std::string> probes;
+  std::vector<api::Value> traffic;
+  std::vector<api::Value> faults;
+  for (const chaos::Probe& probe : experiment.steady_state) probes.push_back(probe.name);
+  for (const chaos::Objective& objective : experiment.objectives) probes.push_back(objective.name);
+  for (const chaos::TrafficSpec& each : experiment.traffic) {
+    traffic.push_back(
+        api::Obj({{"name", each.name}, {"rate", each.rate}, {"service", each.service}, {"namespace", each.ns}}));
+  }
+  for (const chaos::PlannedStep& step : steps) {
+    items.push_back(experiment.name + ": " + step.fault + ", " + step.when);
+    faults.push_back(api::Obj({{"fault", step.fault},
+                               {"when", step.when},
+                               {"effect", step.effect},
+                               {"mechanism", step.mechanism},
+                               {"targets", list(step.targets)},
+                               {"notes", list(step.notes)},
+                               {"undone", step.undone},
+                               {"needs", step.needs}}));
+  }
+  const api::Value planned = api::Obj({{"name", experiment.name},
+                                       {"steady_state", list(probes)},
+                                       {"traffic", api::Value::Array(std::move(traffic))},
+                                       {"faults", api::Value::Array(std::move(faults))}});
+  return api::Obj({{"action", "inject these faults"}, {"items", list(items)}, {"experiments", api::Arr({planned})}});
+}
+
 int Plan(const ChaosFlags& flags) {
   for (const std::string& name : flags.experiments) {
     auto experiment = ReadFor(flags, name);
@@ -120,7 +153,7 @@ int Plan(const ChaosFlags& flags) {
     }
     const auto steps = chaos::PlanExperiment(*experiment, *made->cluster);
     if (!steps.ok()) return Complain("chaos", steps.status().message(), kEnvironment);
-    Show(*experiment, *steps);
+    if (!flags.dry_run || !AddToPlanIfJsonIsWanted(PlanValue(*experiment, *steps))) Show(*experiment, *steps);
   }
   return kNothingToJudge;
 }

@@ -8,6 +8,7 @@
 #include "bindings/cli/conform/conform_options.h"
 #include "bindings/cli/conform/conform_run.h"
 #include "bindings/cli/conform/determinism.h"
+#include "bindings/cli/judging_flags.h"
 #include "bindings/cli/up/rootless.h"
 #include "conformance/engine/baseline.h"
 #include "conformance/engine/clean_up.h"
@@ -118,6 +119,30 @@ void PrintList(const std::vector<const Entry*>& entries) {
   }
 }
 
+api::Value PlanValue(const Plan& plan, const std::string& experiment) {
+  std::vector<api::Value> items;
+  std::vector<api::Value> tests;
+  std::vector<api::Value> left_out;
+  for (size_t index = 0; index < plan.size(); ++index) {
+    const reports::TestResult test = conformance::ResultOf(plan.At(index).job);
+    const std::string seed = std::to_string(test.seed);
+    items.emplace_back(test.id + " (" + test.backend + ", seed " + seed + ")");
+    const api::Value entry =
+        api::Obj({{"id", test.id}, {"test", test.test}, {"backend", test.backend}, {"seed", seed}});
+    tests.push_back(experiment.empty() ? entry : entry.With("experiment", experiment));
+  }
+  for (const reports::TestResult& result : plan.settled) {
+    left_out.push_back(api::Obj({{"id", result.id},
+                                 {"backend", result.backend},
+                                 {"outcome", std::string(reports::OutcomeName(result.outcome))},
+                                 {"message", result.message}}));
+  }
+  return api::Obj({{"action", "run these tests"},
+                   {"items", api::Value::Array(std::move(items))},
+                   {"tests", api::Value::Array(std::move(tests))},
+                   {"left_out", api::Value::Array(std::move(left_out))}});
+}
+
 void PrintDryRun(const Plan& plan) {
   for (size_t index = 0; index < plan.size(); ++index) {
     const PlannedJob planned = plan.At(index);
@@ -183,7 +208,11 @@ int RunSelection(const ConformOptions& options, const std::vector<const Entry*>&
   if (options.dry_run) {
     const Status seen = options.backends[0] == Backend::kRemote ? Preview(*hosts[0], *plan) : Status::Ok();
     if (!seen.ok()) return Complain(kEnvironment, seen.message());
-    PrintDryRun(*plan);
+    if (IsJsonWanted()) {
+      AddToPlanIfJsonIsWanted(PlanValue(*plan, options.shape.experiment));
+    } else {
+      PrintDryRun(*plan);
+    }
     return kNothingToJudge;
   }
   return options.transcripts ? PrintTranscripts(*plan, options) : CheckDeterminism(*plan, options);

@@ -12,8 +12,11 @@ from harness.script import argument_parser
 
 PROGRAM = ""
 HISTORY = str(ROOT / "fixtures/testing/histories/stale-read.jsonl")
-CONFORM = ["--mutant", "controllers-never-adopt", "conform", "--backend", "sim", "--id",
-           "apps/replicaset/adopts-matching-orphan,api/object/create-answers-201"]
+SOUND = ["conform", "--backend", "sim", "--id", "apps/replicaset/adopts-matching-orphan,api/object/create-answers-201"]
+CONFORM = ["--mutant", "controllers-never-adopt", *SOUND]
+# A test fails if it passes although this list expects it to fail.
+STALE_LIST = [{"id": "apps/replicaset/adopts-matching-orphan", "target": "our cluster", "reason": "it is broken",
+               "link": "https://example.com/1", "expires": "2999-12-31"}]
 CHECK = ["history", "check", HISTORY, "--model", "register"]
 SERVICE = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"},
            "spec": {"selector": {"app": "shop"}, "ports": [{"port": 80}]}}
@@ -35,8 +38,8 @@ class Findings(unittest.TestCase):
         self.assertEqual(run.returncode, code, run.stdout + run.stderr)
         return run.stderr if code == 2 else run.stdout
 
-    def failures_of(self, name):
-        lines = self.kubeproof(1, *FAILING[name], "--out", name).splitlines()
+    def failures_of(self, name, commands=FAILING):
+        lines = self.kubeproof(1, *commands[name], "--out", name).splitlines()
         self.assertRegex(lines[-1], "^FAIL: .{1,114}$")
         findings = json.loads((self.directory / name / "results.json").read_text())["findings"]
         failures = [finding for finding in findings if finding["severity"] == "failure"]
@@ -44,14 +47,29 @@ class Findings(unittest.TestCase):
         return failures
 
     def test_one_file_accepts_the_findings_of_all_commands(self):
-        rules = {name: {finding["rule"] for finding in self.failures_of(name)} for name in FAILING}
-        for name, command in FAILING.items():
+        (self.directory / "stale.yaml").write_text(json.dumps(STALE_LIST))
+        commands = FAILING | {"conform": [*SOUND, "--expected-failures", "stale.yaml"]}
+        rules = {name: {finding["rule"] for finding in self.failures_of(name, commands)} for name in commands}
+        for name, command in commands.items():
             for accepted, code in ((set().union(*rules.values()), 0), (set().union(*rules.values()) - rules[name], 1)):
                 with self.subTest(name, code=code):
                     entries = [{"finding": rule, "reason": "It is known."} for rule in accepted]
                     (self.directory / "accepted.yaml").write_text(json.dumps(entries))
                     self.assertEqual("It is known." in self.kubeproof(code, *command, "--accept", "accepted.yaml"),
                                      code == 0)
+
+    def test_no_excuse_lets_a_run_with_a_mutant_pass(self):
+        commands = {"conform": CONFORM,
+                    "chaos": ["--mutant", "replicaset-ignores-deletions", "chaos", "run", "pod-loss"],
+                    "properties": ["--mutant", "raft-commit-old-term", "tool", "properties", "--only",
+                                   "properties/raft/figure-eight"]}
+        for name, command in commands.items():
+            with self.subTest(name):
+                entries = [{"finding": rule, "reason": "It is known."}
+                           for rule in {finding["rule"] for finding in self.failures_of(name, commands)} | {"no-recovery"}]
+                (self.directory / "accepted.yaml").write_text(json.dumps(entries))
+                for excuse in ["--accept", "accepted.yaml"], ["--baseline", name]:
+                    self.assertRegex(self.kubeproof(1, *command, *excuse).splitlines()[-1], "^FAIL: .*the mutant")
 
     def test_a_baseline_excuses_only_what_failed_in_it(self):
         (self.directory / "empty").mkdir()
@@ -86,6 +104,33 @@ class Findings(unittest.TestCase):
     def test_a_dry_run_needs_no_release_of_kubernetes(self):
         self.assertIn("install", self.kubeproof(0, *FAILING["audit"], "--kubernetes", "./missing", "--dry-run"))
 
+    def test_a_dry_run_prints_json_and_leaves_nothing(self):
+        home = self.directory / "home"
+        home.mkdir()
+        # Without a PATH, no installer can be found.
+        environment = {"PATH": str(home), "HOME": str(home), "TMPDIR": str(home)}
+        stock = ["--kubernetes", "1.35"]
+        for command in (["conform", "--id", "api/object/create-answers-201", *stock],
+                        ["chaos", "run", "pod-loss", "--backend", "process", *stock],
+                        ["chaos", "run", "pod-loss", "--conform", "gc", "--backend", "process", *stock],
+                        ["upgrade", "--to", "1.36", *stock], ["upgrade"], ["upgrade", "--conform", "gc"],
+                        ["audit", "../shop.yaml", *stock], ["conform", "compare", "--with", "1.36", *stock],
+                        ["hunt", "kubernetes", *stock], ["hunt", "store"], ["hunt", "store", "--soak"],
+                        ["hunt", "operator", "--objects", "../shop.yaml", *stock, "--", "/bin/true"],
+                        ["history", "record", "--workload", "kube-objects", "--backend", "process", *stock], CHECK):
+            with self.subTest(command):
+                end = command.index("--") if "--" in command else len(command)
+                run = subprocess.run([PROGRAM, *command[:end], "--dry-run", "-o", "json", *command[end:]], cwd=home,
+                                     env=environment, capture_output=True, text=True, timeout=60, check=False)
+                self.assertEqual(run.returncode, 0, run.stderr)
+                self.assertLessEqual({"action", "items"}, set(json.loads(run.stdout)))
+                self.assertEqual(list(home.iterdir()), [])
+
+    def test_the_plan_of_several_experiments_is_one_document(self):
+        plan = json.loads(self.kubeproof(0, "chaos", "run", "pod-loss", "node-loss", "--dry-run", "-o", "json"))
+        self.assertEqual([(each["name"], bool(each["faults"])) for each in plan["experiments"]],
+                         [("pod-loss", True), ("node-loss", True)])
+
     def test_a_report_cannot_make_a_replay_start_another_program(self):
         self.failures_of("history check")
         path = self.directory / "history check/results.json"
@@ -100,7 +145,9 @@ class Findings(unittest.TestCase):
 
     def test_bad_values_are_usage_errors(self):
         (self.directory / "bad.yaml").write_text("- finding: a\n")
-        for flags, words in ((["--accept", "missing.yaml"], "missing.yaml"), (["--accept", "bad.yaml"], "reason"),
+        (self.directory / "all.yaml").write_text("- {finding: '*', reason: r}\n")
+        for flags, words in ((["--accept", "all.yaml"], "every finding"),
+                             (["--accept", "missing.yaml"], "missing.yaml"), (["--accept", "bad.yaml"], "reason"),
                              (["--accept"], "needs a value"), (["-o", "xml"], "text, json or sarif")):
             with self.subTest(flags):
                 self.assertIn(words, self.kubeproof(2, *CONFORM, *flags))

@@ -5,6 +5,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/dry_run.h"
+#include "bindings/cli/judging_flags.h"
 #include "bindings/cli/subcommand.h"
 #include "bindings/cli/upgrade/upgrade_flags.h"
 #include "chaos/experiments/host/experiment_file.h"
@@ -82,13 +83,16 @@ Status ChooseBackend(const Experiment& experiment, UpgradeFlags& flags) {
 int ShowSteps(const Experiment& experiment, const UpgradeFlags& flags) {
   const auto made = MakeCluster(experiment, flags.trial.ground, experiment.seed);
   if (!made.ok()) return Complain(kUpgradeName, made.status().message(), kEnvironment);
-  int number = 0;
+  std::vector<std::string> lines;
   for (const chaos::UpgradeStep& step :
        chaos::UpgradeSteps(made->cluster->faults()->Processes(), flags.upgrade.from, flags.upgrade.to)) {
     const bool drains = step.kind == chaos::ComponentKind::kKubelet && flags.upgrade.step.drain;
-    std::printf("step %d: %s%s\n", ++number, step.ToString().c_str(), drains ? ", on a drained node" : "");
+    lines.push_back("step " + std::to_string(lines.size() + 1) + ": " + step.ToString() +
+                    (drains ? ", on a drained node" : ""));
   }
-  if (flags.upgrade.rollback) std::puts("then roll back, in reverse order");
+  if (flags.upgrade.rollback) lines.emplace_back("then roll back, in reverse order");
+  if (IsJsonWanted()) return PrintDryRun("upgrade a local cluster", lines);
+  for (const std::string& line : lines) std::puts(line.c_str());
   return kNothingToJudge;
 }
 

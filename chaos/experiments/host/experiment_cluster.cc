@@ -1,6 +1,7 @@
 #include "chaos/experiments/host/experiment_cluster.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <functional>
 
 #include "chaos/api/component_doors.h"
@@ -19,6 +20,11 @@
 namespace kp::cli {
 namespace {
 
+// A dry run installs no release.
+bool LacksBinaries(const fixtures::StockOptions& stock) {
+  return stock.any() && (stock.release.directory.empty() || (stock.next.minor != 0 && stock.next.directory.empty()));
+}
+
 Status StartProcesses(const chaos::Experiment& experiment, const Ground& wanted, GroundCluster& ground) {
   fixtures::ProcessClusterOptions options{.members = experiment.members,
                                           .nodes = experiment.nodes,
@@ -31,6 +37,10 @@ Status StartProcesses(const chaos::Experiment& experiment, const Ground& wanted,
   options.store_only = experiment.store_only;
   if (experiment.store_only && wanted.stock.any()) {
     return {Code::kInvalidArgument, experiment.name + " has only a store, so --kubernetes has no effect"};
+  }
+  if (LacksBinaries(wanted.stock)) {
+    std::fputs("kubeproof: this plan is for the bundled components, and may differ for stock ones\n", stderr);
+    options.stock = {};
   }
   options.real_containers = experiment.NeedsAgents(fixtures::Backend::kProcess) && !experiment.store_only;
   if (options.real_containers) options.image_stores = {UserImageFolder()};
