@@ -15,11 +15,19 @@ using api::Value;
 
 constexpr Duration kReaction = 3s;
 constexpr size_t kMostKinds = 4;
-// Words of failures that one more write can cause, and those that one more finalizer can.
-constexpr std::string_view kOfWrite[] = {"has been modified", "MODIFIED",       "resourceVersion",
-                                         "managedFields",     "the version",    "its version",
-                                         "after version",     "the generation", "these fields differ"};
-constexpr std::string_view kOfFinalizer[] = {"inalizer", "expected 404", "AlreadyExists", "deletionTimestamp"};
+// Behaviours that follow the versions, generations or managers of their objects, which one more write changes. So do
+// all those of watches.
+constexpr std::string_view kOfVersions[] = {"api/apply/custom-objects-again-change-nothing",
+                                            "api/apply/empty-maps-again-change-nothing",
+                                            "api/apply/the-same-again-changes-nothing",
+                                            "api/custom/subresources-write-and-own-only-their-fields",
+                                            "api/delete/waits-for-all-finalizers-and-the-grace-period",
+                                            "api/object/no-op-update-keeps-the-version",
+                                            "api/streams/watch-by-websocket-goes-on-from-a-version",
+                                            "api/streams/watch-by-websocket-tells-the-same",
+                                            "api/write/strict-validation-is-for-changes-too",
+                                            "apps/deployment/an-annotation-makes-a-new-generation",
+                                            "services/slices/a-label-makes-a-new-generation"};
 
 struct Probe {
   client::Resource resource;
@@ -28,9 +36,13 @@ struct Probe {
 
 bool Has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
-template <typename Words>
-bool HasAny(std::string_view text, const Words& words) {
-  return std::ranges::any_of(words, [&](std::string_view each) { return Has(text, each); });
+// A refusal begins with the reason of its Status. The conflicts of server-side apply are between managers.
+bool EndsWithConflict(const std::vector<Write>& writes) {
+  return !writes.empty() && !writes.back().is_apply && writes.back().refusal.starts_with("Conflict");
+}
+
+bool HasMetadata(const Value& value) {
+  return value.Has("metadata") || value.Has("resourceVersion") || std::ranges::any_of(value.items(), HasMetadata);
 }
 
 std::set<std::string> KeysOf(const Value& object, const char* field) {
@@ -85,11 +97,30 @@ bool HasForgottenJob(Context& t) {
 
 }  // namespace
 
+std::span<const std::string_view> BehavioursThatFollowVersions() { return kOfVersions; }
+
+bool MayBeOfForeignWrite(std::string_view id, const TestEnd& failure, const std::vector<Write>& writes) {
+  return Has(id, "/watch/") || std::ranges::count(kOfVersions, id) > 0 || EndsWithConflict(writes) ||
+         HasMetadata(failure.actual);
+}
+
+bool MayBeOfForeignFinalizer(const TestEnd& failure, const std::vector<Write>& writes, const std::string& plural,
+                             const std::string& finalizer) {
+  const auto was_delayed = [&](const Write& write) {
+    const bool is_raw = write.ref.resource.plural.empty();  // its answer is not recorded
+    return write.method == "DELETE" && write.refusal.empty() && (is_raw || !write.is_gone) &&
+           Has(write.target, "/" + plural) && (plural != "namespaces" || is_raw || write.ref.resource.plural == plural);
+  };
+  return std::ranges::any_of(writes, was_delayed) || std::ranges::count(failure.actual.items(), Value(finalizer)) > 0;
+}
+
 std::string ForeignWriterAgainst(Context& t, const TestEnd& failure) {
   const bool is_timeout = failure.IsTimeout();
-  const bool may_be_write =
-      is_timeout ? HasForgottenJob(t) : Has(t.id(), "/watch/") || HasAny(failure.message, kOfWrite);
-  if (!may_be_write && (is_timeout || !HasAny(failure.message, kOfFinalizer))) return "";
+  const std::vector<Write> writes = t.writes();  // without those of the probes
+  const bool may_be_write = is_timeout ? HasForgottenJob(t) : MayBeOfForeignWrite(t.id(), failure, writes);
+  const bool has_deleted = std::ranges::count(writes, "DELETE", &Write::method) > 0;
+  if (!may_be_write && (is_timeout || !(has_deleted || failure.actual.is_array() || failure.actual.is_object())))
+    return "";
   const std::vector<Probe> probes = CreateProbes(t);
   const Time end = t.cluster().env().Now() + kReaction;
   while (!probes.empty() && t.cluster().env().Now() < end) {
@@ -100,11 +131,14 @@ std::string ForeignWriterAgainst(Context& t, const TestEnd& failure) {
           ReadDirectly(t.cluster(), client::PathOf({resource, made["metadata"]["namespace"].str(), name, ""}));
       for (const char* field : {"finalizers", "labels", "annotations"}) {
         const std::string key = AddedKey(made, now, field);
-        if (!key.empty()) {
+        const bool is_finalizer = std::string_view(field) == "finalizers";
+        const bool explains =
+            may_be_write ||
+            (is_finalizer ? MayBeOfForeignFinalizer(failure, writes, resource.plural, key) : failure.actual.Has(key));
+        if (!key.empty() && explains) {
           return "a controller of the cluster changes new " + resource.plural + ": it adds " + key + " to their " +
                  field;
         }
-        if (!may_be_write) break;
       }
     }
   }

@@ -25,8 +25,6 @@ constexpr Duration kLookEvery = 250ms;
 constexpr int kCode = 7;  // no other program ends by this one when it is told "exit 7"
 constexpr size_t kLongestReason = 400;
 
-constexpr std::string_view kCannotStart = "the container cannot be started: ";
-
 // "linux/arm64"; a shared image may be for some platforms alone.
 std::string PlatformOf(const Value& node) {
   const Value& info = node["status"]["nodeInfo"];
@@ -85,18 +83,17 @@ bool BlamesImage(std::string_view error) {
 }
 
 // An error is the node's if it does not concern the image, or if the image runs on another node of the platform.
-std::string BrokenNodes(const std::vector<Value>& nodes, const std::vector<std::string>& troubles) {
+std::string BrokenNodes(const std::vector<Value>& nodes, const std::vector<PodTrouble>& troubles) {
   std::set<std::string> working;
   for (size_t i = 0; i < nodes.size(); ++i) {
-    if (troubles[i].empty()) working.insert(PlatformOf(nodes[i]));
+    if (troubles[i].text.empty()) working.insert(PlatformOf(nodes[i]));
   }
   std::vector<std::string> broken;
   for (size_t i = 0; i < nodes.size(); ++i) {
-    std::string_view error = troubles[i];
-    if (!ConsumePrefix(error, kCannotStart) || (BlamesImage(error) && !working.contains(PlatformOf(nodes[i]))))
-      continue;
+    const std::string& error = troubles[i].start_error;
+    if (error.empty() || (BlamesImage(error) && !working.contains(PlatformOf(nodes[i])))) continue;
     const std::string name = nodes[i]["metadata"]["name"].str();
-    broken.push_back((name.empty() ? "a node" : name) + " (" + std::string(error) + ")");
+    broken.push_back((name.empty() ? "a node" : name) + " (" + error + ")");
   }
   return Join(broken, ", ");
 }
@@ -112,12 +109,13 @@ std::string Probe(Context& t, const std::string& pod, const Value& node) {
 }
 
 // One reason, where all have the same; else each node that has one.
-std::string Summary(const std::vector<Value>& nodes, const std::vector<std::string>& troubles) {
-  if (std::ranges::adjacent_find(troubles, std::ranges::not_equal_to()) == troubles.end()) return troubles[0];
+std::string Summary(const std::vector<Value>& nodes, const std::vector<PodTrouble>& troubles) {
+  if (std::ranges::adjacent_find(troubles, std::ranges::not_equal_to(), &PodTrouble::text) == troubles.end())
+    return troubles[0].text;
   std::vector<std::string> parts;
   for (size_t i = 0; i < nodes.size(); ++i) {
-    if (troubles[i].empty()) continue;
-    parts.push_back(nodes[i]["metadata"]["name"].str() + " (" + PlatformOf(nodes[i]) + "): " + troubles[i]);
+    if (troubles[i].text.empty()) continue;
+    parts.push_back(nodes[i]["metadata"]["name"].str() + " (" + PlatformOf(nodes[i]) + "): " + troubles[i].text);
   }
   return Join(parts, "; ") + "; cordon these nodes to test on the others";
 }
@@ -152,27 +150,28 @@ bool RuntimeHasFailed(const Value& pod) {
   return !failure.is_null() && !BlamesImage(failure["message"].AsString());
 }
 
-std::optional<std::string> TroubleOf(const Value& pod) {
+std::optional<PodTrouble> TroubleOf(const Value& pod) {
   const Value status = OwnStatus(pod);
-  if (const Value failure = StartFailure(status); !failure.is_null()) return std::string(kCannotStart) + Words(failure);
+  if (const Value failure = StartFailure(status); !failure.is_null())
+    return PodTrouble{"the container cannot be started: " + Words(failure), Words(failure)};
   const Value& state = status["state"];
   if (const Value& ended = state["terminated"]; !ended.is_null()) {
-    if (ended["exitCode"].AsInt() == kCode) return "";
-    return "it behaves differently from the test image: exit code " + std::to_string(ended["exitCode"].AsInt()) + ", " +
-           Words(ended);
+    if (ended["exitCode"].AsInt() == kCode) return PodTrouble();
+    return PodTrouble{"it behaves differently from the test image: exit code " +
+                      std::to_string(ended["exitCode"].AsInt()) + ", " + Words(ended)};
   }
-  if (pod["status"]["phase"].AsString() == "Failed") return Words(pod["status"]);
+  if (pod["status"]["phase"].AsString() == "Failed") return PodTrouble{Words(pod["status"])};
   const std::string_view reason = state["waiting"]["reason"].AsString();
   if (reason.empty() || reason == "ContainerCreating" || reason == "PodInitializing") return std::nullopt;
-  return Words(state["waiting"]);
+  return PodTrouble{Words(state["waiting"])};
 }
 
 ImageProbe JudgeImage(const std::vector<Value>& all, const std::vector<Value>& tried,
-                      const std::vector<std::string>& troubles) {
+                      const std::vector<PodTrouble>& troubles) {
   std::map<std::string, std::string> trouble_of;  // by platform
   for (size_t i = 0; i < tried.size(); ++i) {
     std::string& trouble = trouble_of[PlatformOf(tried[i])];
-    if (trouble.empty()) trouble = troubles[i];
+    if (trouble.empty()) trouble = troubles[i].text;
   }
   std::map<std::string, int> able;
   for (const Value& node : all) {
@@ -180,7 +179,7 @@ ImageProbe JudgeImage(const std::vector<Value>& all, const std::vector<Value>& t
   }
   ImageProbe probe{static_cast<int>(all.size())};
   probe.broken = BrokenNodes(tried, troubles);
-  probe.has_run = std::ranges::count(troubles, "") > 0;
+  probe.has_run = std::ranges::count(troubles, "", &PodTrouble::text) > 0;
   if (able.empty()) probe.trouble = Summary(tried, troubles);
   if (able.empty() || able.size() == trouble_of.size()) return probe;
   const auto& [platform, nodes] = *std::ranges::max_element(able, {}, [](const auto& entry) { return entry.second; });
@@ -199,23 +198,23 @@ ImageProbe ProbeTestImage(Context& t, const std::function<bool()>& patient) {
   const std::vector<Value> all = NodesThatTakePods(t);
   if (all.empty()) return {};
   const std::vector<Value> nodes = Chosen(all);
-  std::vector<std::string> troubles;
-  for (size_t i = 0; i < nodes.size(); ++i) troubles.push_back(Probe(t, "probe-" + std::to_string(i), nodes[i]));
+  std::vector<PodTrouble> troubles;
+  for (size_t i = 0; i < nodes.size(); ++i) troubles.push_back({Probe(t, "probe-" + std::to_string(i), nodes[i])});
   const Time deadline = t.cluster().env().Now() + kPatience;
   reports::Reason reason = {};
   for (size_t i = 0; i < nodes.size(); ++i) {
-    while (troubles[i].empty()) {
+    while (troubles[i].text.empty()) {
       const Value pod = t.MustGet(kPods, "probe-" + std::to_string(i));
       if (const auto trouble = TroubleOf(pod)) {
         troubles[i] = *trouble;
         break;
       }
-      if (!patient()) troubles[i] = "the time ran out before the pod could start";
+      if (!patient()) troubles[i].text = "the time ran out before the pod could start";
       if (t.cluster().env().Now() > deadline) {
-        troubles[i] = "the pod did not start within " + FormatDuration(kPatience);
+        troubles[i].text = "the pod did not start within " + FormatDuration(kPatience);
         reason = reports::Reason::kTimeout;
       }
-      if (troubles[i].empty()) t.Sleep(kLookEvery);
+      if (troubles[i].text.empty()) t.Sleep(kLookEvery);
     }
   }
   ImageProbe probe = JudgeImage(all, nodes, troubles);

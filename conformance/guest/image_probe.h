@@ -22,10 +22,16 @@ struct ImageProbe {
   reports::Reason reason = {};
 };
 
+// The result of one pod of the probe.
+struct PodTrouble {
+  std::string text;              // "" if the pod behaves like the test image
+  std::string start_error = {};  // the runtime's, if it cannot start the container
+};
+
 // Combines the results of the pods on `tried`, some of `all` nodes. If a platform cannot run the image, the tests use
 // the platform with the most nodes that can.
 ImageProbe JudgeImage(const std::vector<api::Value>& all, const std::vector<api::Value>& tried,
-                      const std::vector<std::string>& troubles);
+                      const std::vector<PodTrouble>& troubles);
 
 // Starts a pod on each node, or on some of many, with every platform among them. Waits while `patient` returns true.
 ImageProbe ProbeTestImage(
@@ -37,7 +43,7 @@ bool TakesPods(const api::Value& node);
 // Whether the runtime has failed to start the pod's container for a reason that is not in the image.
 bool RuntimeHasFailed(const api::Value& pod);
 
-// The result of such a pod: nothing yet, "" if it behaves like the test image, or the problem.
-std::optional<std::string> TroubleOf(const api::Value& pod);
+// The result of such a pod: nothing if it has none yet.
+std::optional<PodTrouble> TroubleOf(const api::Value& pod);
 
 }  // namespace kp::conformance

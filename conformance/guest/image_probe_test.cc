@@ -79,14 +79,15 @@ TEST(JudgeImage, BlamesANodeOnlyForErrorsThatAreNotThoseOfTheImage) {
   EXPECT_TRUE(RuntimeHasFailed(of_runtime));
   EXPECT_FALSE(RuntimeHasFailed(of_image));
   const std::vector<api::Value> nodes = {node("a"), node("b")};
-  const auto broken = [&](const std::vector<std::string>& troubles) {
+  const auto broken = [&](const std::vector<PodTrouble>& troubles) {
     return JudgeImage(nodes, nodes, troubles).broken;
   };
-  EXPECT_EQ(broken({"", *TroubleOf(of_runtime)}), "b (StartError: no AppArmor)");
+  EXPECT_EQ(broken({{}, *TroubleOf(of_runtime)}), "b (StartError: no AppArmor)");
   EXPECT_THAT(broken({*TroubleOf(of_runtime), *TroubleOf(of_runtime)}), StartsWith("a (StartError: no AppArmor), b"));
-  EXPECT_THAT(broken({"", *TroubleOf(of_image)}), StartsWith("b (")) << "the image runs on the other node";
+  EXPECT_THAT(broken({{}, *TroubleOf(of_image)}), StartsWith("b (")) << "the image runs on the other node";
   EXPECT_EQ(broken({*TroubleOf(of_image), *TroubleOf(of_image)}), "");
-  EXPECT_EQ(broken({"", "ErrImagePull"}), "");
+  EXPECT_EQ(broken({{}, {"ErrImagePull"}}), "");
+  EXPECT_EQ(broken({{}, {"in other words", "no AppArmor"}}), "b (no AppArmor)");
 }
 
 TEST_F(ImageProbeTest, NeedsNoRightToSeeNodes) {
@@ -105,22 +106,24 @@ api::Value PodThat(const char* state, const char* phase = "Pending") {
 }
 
 TEST(TroubleOf, IsDecidedByTheContainer) {
-  EXPECT_EQ(TroubleOf(PodThat("{}")), std::nullopt);
-  EXPECT_EQ(TroubleOf(PodThat(R"({"waiting": {"reason": "ContainerCreating"}})")), std::nullopt);
-  EXPECT_EQ(TroubleOf(PodThat(R"({"running": {}})", "Running")), std::nullopt);
-  EXPECT_EQ(TroubleOf(PodThat(R"({"terminated": {"exitCode": 7, "reason": "Error"}})", "Failed")), "");
-  EXPECT_EQ(TroubleOf(PodThat(R"({"terminated": {"exitCode": 127, "reason": "Error", "message": "no exit"}})")),
+  EXPECT_FALSE(TroubleOf(PodThat("{}")));
+  EXPECT_FALSE(TroubleOf(PodThat(R"({"waiting": {"reason": "ContainerCreating"}})")));
+  EXPECT_FALSE(TroubleOf(PodThat(R"({"running": {}})", "Running")));
+  EXPECT_EQ(TroubleOf(PodThat(R"({"terminated": {"exitCode": 7, "reason": "Error"}})", "Failed"))->text, "");
+  EXPECT_EQ(TroubleOf(PodThat(R"({"terminated": {"exitCode": 127, "reason": "Error", "message": "no exit"}})"))->text,
             "it behaves differently from the test image: exit code 127, Error: no exit");
-  EXPECT_EQ(TroubleOf(PodThat("{}", "Failed")), "OutOfcpu");
+  EXPECT_EQ(TroubleOf(PodThat("{}", "Failed"))->text, "OutOfcpu");
 }
 
 // As containerd says it.
 TEST(TroubleOf, IsOneLineInTheKubeletsWords) {
   EXPECT_EQ(TroubleOf(PodThat(R"({"waiting": {"reason": "ErrImagePull", "message":
-                "rpc error: code = NotFound desc = failed to pull image \"a\":\nnot found"}})")),
+                "rpc error: code = NotFound desc = failed to pull image \"a\":\nnot found"}})"))
+                ->text,
             "ErrImagePull: failed to pull image \"a\": not found");
   const std::string text =
-      *TroubleOf(PodThat((R"({"waiting": {"reason": "a", "message": ")" + std::string(999, 'b') + R"("}})").c_str()));
+      TroubleOf(PodThat((R"({"waiting": {"reason": "a", "message": ")" + std::string(999, 'b') + R"("}})").c_str()))
+          ->text;
   EXPECT_EQ(text, "a: " + std::string(400, 'b') + "...");
 }
 
@@ -132,13 +135,13 @@ api::Value NodeOf(const char* platform) {
 TEST(JudgeImage, HoldsPodsToThePlatformThatHasIt) {
   const std::vector<api::Value> all = {NodeOf("arm64"), NodeOf("amd64"), NodeOf("amd64"), NodeOf("s390x")};
   const std::vector<api::Value> tried = {all[0], all[1], all[3]};
-  const ImageProbe mixed = JudgeImage(all, tried, {"no match for platform", "", "exec format error"});
+  const ImageProbe mixed = JudgeImage(all, tried, {{"no match for platform"}, {}, {"exec format error"}});
   EXPECT_EQ(mixed.trouble, "");
   EXPECT_EQ(mixed.nodes, 2);
   EXPECT_EQ(mixed.selector, Obj({{"kubernetes.io/os", "linux"}, {"kubernetes.io/arch", "amd64"}}));
   EXPECT_EQ(mixed.others, "linux/arm64: no match for platform; linux/s390x: exec format error");
-  EXPECT_TRUE(JudgeImage(all, tried, {"", "", ""}).selector.is_null()) << "an image for all platforms";
-  EXPECT_EQ(JudgeImage(all, tried, {"none", "none", "none"}).trouble, "none");
+  EXPECT_TRUE(JudgeImage(all, tried, {{}, {}, {}}).selector.is_null()) << "an image for all platforms";
+  EXPECT_EQ(JudgeImage(all, tried, {{"none"}, {"none"}, {"none"}}).trouble, "none");
 }
 
 TEST(TestPodSpec, HasWhatTheImageNeeds) {

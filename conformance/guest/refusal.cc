@@ -16,15 +16,16 @@ constexpr std::string_view kPolicies[] = {"admission webhook \"", "ValidatingAdm
 struct Plugin {
   std::string_view name;
   std::string_view words;  // with which its refusal begins
+  bool follows_validation = false;
 };
 
 // Admission plugins that refuse nothing unless an administrator enables or configures them. Sources:
 // plugin/pkg/admission of Kubernetes, and for the last two the API server of OpenShift.
 constexpr Plugin kPlugins[] = {
-    {"DenyServiceExternalIPs", "Use of external IPs is denied by admission control"},
+    {"DenyServiceExternalIPs", "Use of external IPs is denied by admission control", true},
     {"ImagePolicyWebhook", "image policy webhook backend denied"},
     {"ImagePolicyWebhook", "one or more images rejected by webhook backend"},
-    {"LimitPodHardAntiAffinityTopology", "affinity.PodAntiAffinity.RequiredDuringScheduling has TopologyKey"},
+    {"LimitPodHardAntiAffinityTopology", "affinity.PodAntiAffinity.RequiredDuringScheduling has TopologyKey", true},
     {"PodNodeSelector", "pod node label selector conflicts with its namespace"},
     {"PodNodeSelector", "pod node label selector labels conflict with its namespace"},
     {"PodTolerationRestriction", "pod tolerations (possibly merged with namespace default tolerations) conflict"},
@@ -77,6 +78,14 @@ std::string PolicyIn(const std::string& message) {
     if (at != std::string::npos) return "admission plugin " + std::string(plugin.name) + ": " + message.substr(at);
   }
   return "";
+}
+
+bool IsRefusalAfterValidation(std::string_view message) {
+  const auto is_said = [&](std::string_view words) { return message.find(words) != std::string_view::npos; };
+  return is_said("violates PodSecurity") || is_said("ValidatingAdmissionPolicy '") ||
+         std::ranges::any_of(kQuotaRefusals, is_said) || std::ranges::any_of(kLimitRefusals, is_said) ||
+         std::ranges::any_of(kPlugins,
+                             [&](const Plugin& each) { return each.follows_validation && is_said(each.words); });
 }
 
 bool HasCreated(const std::vector<Creation>& own, const client::Resource& resource, std::string_view name) {

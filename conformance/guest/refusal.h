@@ -42,6 +42,10 @@ std::string ForeignLimitIn(const std::string& message, const std::vector<Creatio
 std::string ForeignPolicyIn(const std::string& message, std::string_view id, const std::string& mark,
                             const std::vector<Creation>& own);
 
+// Whether the message quotes a refusal by Pod Security, an admission policy, a quota, a LimitRange or a validating
+// plugin. The API server validates an object before any of them sees it.
+bool IsRefusalAfterValidation(std::string_view message);
+
 // Whether the test has stored an object of the resource, with this name unless it is empty.
 bool HasCreated(const std::vector<Creation>& own, const client::Resource& resource, std::string_view name = "");
 // The template from which a controller creates pods for a stored workload; null for any other object.

@@ -13,6 +13,17 @@ using api::ApiStatus;
 using testing::HasSubstr;
 using Kind = TestEnd::Kind;
 
+TEST(IsRefusalAfterValidation, NeedsOnlyTheWordsOfTheApiServer) {
+  for (const char* message :
+       {"maximum cpu usage per Container is 1, but limit is 2", "exceeded quota: company",
+        "Use of external IPs is denied by admission control", "violates PodSecurity \"baseline"}) {
+    EXPECT_TRUE(IsRefusalAfterValidation(message)) << message;
+    EXPECT_TRUE(IsRefusalAfterValidation(ForeignPolicyIn(message, "a/b/c", "mark", {}))) << message;
+  }
+  EXPECT_FALSE(IsRefusalAfterValidation(PolicyIn("pod node label selector conflicts with its namespace")));
+  EXPECT_FALSE(IsRefusalAfterValidation("a LimitRange: plugin DenyServiceExternalIPs"));
+}
+
 TEST(EndOfGuest, IsForWhatOwnersRefuse) {
   const struct {
     ApiStatus refusal;

@@ -9,6 +9,7 @@
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/namespace_level.h"
 #include "conformance/guest/pod_rules.h"
+#include "conformance/guest/refusal.h"
 #include "conformance/guest/served_release.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -72,14 +73,10 @@ bool IsDenialOfValidatingWebhook(Context& t, std::string_view message) {
   return has_denied("validatingwebhookconfigurations") && !has_denied("mutatingwebhookconfigurations");
 }
 
-// The API server validates an object before Pod Security, admission policies, quotas, and validating plugins and
-// webhooks see it.
+// The API server validates an object before validating webhooks see it.
 bool IsRejectionAfterValidation(Context& t, const TestEnd& end) {
-  const auto has = [&](std::string_view words) { return end.message.find(words) != std::string::npos; };
   return end.kind == TestEnd::Kind::kInapplicable &&
-         (has("violates PodSecurity") || has("ValidatingAdmissionPolicy '") || has(" quota: ") ||
-          has("a LimitRange: ") || has("plugin DenyServiceExternalIPs") ||
-          has("plugin LimitPodHardAntiAffinityTopology") || IsDenialOfValidatingWebhook(t, end.message));
+         (IsRefusalAfterValidation(end.message) || IsDenialOfValidatingWebhook(t, end.message));
 }
 
 // `send` tries one object.
