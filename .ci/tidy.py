@@ -315,7 +315,7 @@ def check_tree(root: str) -> list[Finding]:
     sources: dict[str, str] = {}
     package: dict[str, str] = {}
     for path in source_paths(root):
-        if not path.endswith((".cc", ".h", ".py", ".cmake", ".proto", ".yaml")):
+        if not path.endswith((".cc", ".h", ".py", ".cmake", ".proto", ".yaml", ".js")):
             continue
         with open(os.path.join(root, path), encoding="utf-8") as file:
             text = file.read()

@@ -1,7 +1,10 @@
 #!/usr/bin/python3
 """Shows tidy.py failing: each rule on a bad sample, and silent on its good neighbour."""
 
+import json
 import os
+import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -148,11 +151,24 @@ class Wording(unittest.TestCase):
                 (self.CPP, 'auto a = finding.summary.find(", ");'),
                 (self.CPP, 'bool a = ConsumePrefix(why, "within");'),
                 (self.CPP, 'constexpr char kLate[] = "too late"; bool a = why.starts_with(kLate);'),
+                (self.CPP, 'constexpr std::string_view kLate[] = {"too late"}; bool a = HasAny(end.message, kLate);'),
+                ("reports/page/a.js", 'const a = step.text.startsWith("too late");'),
+                ("reports/page/a.js", "const a = /too late|too early/.test(step.text);"),
+                ("reports/page/a.js", "const LATE = /too late|too early/;"),
                 (self.PYTHON, 'a = "did not go" in output'),
                 (self.PYTHON, 'a = error.message.startswith(("x", "Y"))'),
                 (self.PYTHON, 'a = re.search(r"hit \\d+ packets", output)')]:
             with self.subTest(text):
                 self.assertEqual(self.lines(path, "\n" + text + "\n"), [2])
+
+    def test_the_product_writes_the_words_that_its_reports_look_for(self):
+        root = pathlib.Path(wording_rule.__file__).resolve().parent.parent
+        table = re.search(r"STORED_WORDS = (\{.*?\});", (root / "reports/page/common.js").read_text(), re.S)[1]
+        for fact, phrases in json.loads(table).items():
+            directory = root / ("properties" if fact == "violation" else "chaos/experiments/runner")
+            code = "".join(file.read_text() for file in directory.rglob("*.cc") if not file.stem.endswith("_test"))
+            literals = "\n".join(re.findall(wording_rule.STRING, code))
+            self.assertEqual([phrase for phrase in phrases if phrase not in literals], [], fact)
 
     def test_allows_identifiers_shared_constants_and_tests(self):
         for path, text in [
@@ -177,6 +193,17 @@ class Wording(unittest.TestCase):
         self.assertEqual(self.lines(self.CPP, line.replace("Helm", "kubeproof")), [2, 3])
         python = 'import a\n# text of: ldd\nb = "not found" in c\nd = "not found" in c\n'
         self.assertEqual(self.lines(self.PYTHON, python), [4])
+
+
+class CommandNames(unittest.TestCase):
+    def test_the_python_package_mentions_no_old_name(self):
+        root = pathlib.Path(tidy.__file__).resolve().parent.parent
+        table = "".join(file.read_text() for file in (root / "fixtures/options/commands").glob("*.yaml"))
+        old = {name for names in re.findall(r"(?m)^    old: \[(.*)\]", table) for name in names.split(", ")}
+        self.assertIn("serve", old)
+        mention = re.compile(rf"`kubeproof\s+(?:{'|'.join(old)})\b")
+        self.assertEqual([(file.name, found) for file in (root / wording_rule.PYTHON_PACKAGE).rglob("*.py")
+                          for found in mention.findall(file.read_text())], [])
 
 
 class ImportPath(unittest.TestCase):

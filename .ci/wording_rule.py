@@ -6,6 +6,8 @@
 A message is rendered last, from data. Code that needs a fact takes it from a field, an enum or a status code, and does
 not search, compare or cut the message. The rule recognizes a message by the name of its variable, or by a literal that
 is a part of a sentence. A constant counts as a literal unless the code that writes the message can use it too.
+So does a list of phrases that is passed to a function together with a message. The scripts of the reports take phrases
+only from STORED_WORDS in common.js.
 
 Text that kubeproof did not write may be matched. A comment names its source:
 
@@ -23,6 +25,7 @@ from typing import Iterator
 
 ADVICE = "carry the fact as data, or name the text's source in a comment `text of: PROGRAM`"
 CHECKED = ("bindings/", "chaos/", "conformance/", "fixtures/", "properties/", "reports/")
+SUFFIXES = (".cc", ".h", ".py", ".js")
 PYTHON_PACKAGE = "bindings/python/kubeproof/"  # all other Python files are tests and tools
 TESTS = re.compile(r"_(test|fuzz)\.cc$|/test_\w+\.h$|^(conformance/(behaviours|properties|histories)|fixtures/testing|properties/store)/")
 
@@ -41,6 +44,10 @@ SUBJECT = re.compile(r'(\w+)(?:"\]|\(\))?(?:\[\w+\]|(?:\.|->)(?:str|AsString|fro
 MATCH = re.compile(r"(?P<call>(?:\.|->)(?:r?find|starts_with|ends_with|contains)\(|(?P<comparison>[=!]=)"
                    r'|\b(?:Consume(?:Prefix|Suffix)|Contains|Has|Mentions|Says)\((?P<first>(?:[^,;()]|\(\))*),'
                    rf"|\b(?:has|mentions|says)\()\s*(?:std::string(?:_view)?\()?(?P<literal>{STRING}|k[A-Z]\w*)")
+LIST = re.compile(rf"\b(k[A-Z]\w*)\[\] =\s*\{{((?:\s*{STRING},?)+)\s*\}}")
+LIST_SEARCH = re.compile(r"(\w+)(?:\(\))?,\s*(k[A-Z]\w*)\)")
+SCRIPT_SEARCH = re.compile(rf"\.(?:includes|startsWith|endsWith|indexOf)\(({STRING})|\.match\((/.+?/)\w*\)"
+                           r"|(/(?:\\.|[^/\n])+/)\w*(?:\.test\(|\.exec\(|;)")
 PYTHON_SEARCHES = {"startswith", "endswith", "find", "rfind", "index", "partition", "rpartition", "split", "rsplit",
                    "removeprefix", "removesuffix", "replace"}
 PYTHON_PATTERNS = {"re.search", "re.match", "re.fullmatch", "re.findall", "re.finditer", "re.split", "re.sub"}
@@ -69,6 +76,18 @@ def in_cpp(path: str, text: str) -> Iterator[tuple[int, str]]:
         subject = SUBJECT.search(match["first"] or code[max(match.start() - 60, 0):match.start()])
         if is_wording(subject[1] if subject else "", literal[1:-1], searches=not match["comparison"]):
             yield code.count("\n", 0, match.start("literal")) + 1, literal
+    lists = dict(LIST.findall(code))
+    for search in LIST_SEARCH.finditer(code):
+        if MESSAGE.search(search[1]) and PROSE.search(lists.get(search[2], "")):
+            yield code.count("\n", 0, search.start(2)) + 1, search[2]
+
+
+def in_script(text: str) -> Iterator[tuple[int, str]]:
+    for number, line in enumerate(text.split("\n"), 1):
+        for search in SCRIPT_SEARCH.finditer(line):
+            pattern = search[1] or search[2] or search[3]
+            if re.search(r"[a-z]{2} [a-z]{2}", pattern) and "kubeproof " not in pattern:  # a command line is no message
+                yield number, pattern
 
 
 def python_matches(node: ast.AST) -> Iterator[tuple[ast.expr, ast.expr, bool]]:
@@ -121,6 +140,8 @@ def complaints(path: str, text: str) -> list[tuple[int, str]]:
         found = set(in_cpp(path, text))
     elif path.endswith(".py") and path.startswith(PYTHON_PACKAGE):
         found = set(in_python(text))
+    elif path.endswith(".js") and path.startswith("reports/"):
+        found = set(in_script(text))
     else:
         return []
     marked = marked_lines(text) if found else set()
@@ -129,7 +150,7 @@ def complaints(path: str, text: str) -> list[tuple[int, str]]:
 
 def main() -> int:
     root = pathlib.Path(sys.argv[1]) if len(sys.argv) > 1 else pathlib.Path(__file__).resolve().parent.parent
-    files = sorted(file for top in CHECKED for file in (root / top).rglob("*") if file.suffix in (".cc", ".h", ".py"))
+    files = sorted(file for top in CHECKED for file in (root / top).rglob("*") if file.suffix in SUFFIXES)
     places = [f"{file.relative_to(root)}:{line}: {message}" for file in files
               for line, message in complaints(str(file.relative_to(root)), file.read_text(encoding="utf-8"))]
     print(*places, f"{len(places)} places depend on the wording of a message", sep="\n")

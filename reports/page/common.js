@@ -69,3 +69,17 @@ const OUTCOMES = ["fail", "inconclusive", "expected-failure", "pass", "not-appli
 const SIGNS = {"pass": "✓", "fail": "✕", "inconclusive": "?", "expected-failure": "!", "not-applicable": "–", "skipped": "·"};
 const outcomeText = (outcome) => outcome.replace("-", " ");
 const outcomeSign = (outcome) => h("span", {class: "sign " + outcome, title: outcomeText(outcome)}, SIGNS[outcome]);
+
+// Stored results have no fields for these facts, so the pages recognize them by words. The words choose only a mark, a
+// colour, a heading or the length of an axis. .ci/tidy_test.py checks that the product still writes each of them.
+const STORED_WORDS = {
+  "warning": [": failed for ", "had no effect", "could not be evaluated", "was not injected", "did not go as planned",
+    "waiting for ", "still terminating: "],
+  "steadyState": ["the steady state holds"],
+  "cleanUp": ["nothing is left of", "still terminating: ", "left behind: "],
+  "operations": [" operations"],
+  "unknownOutcome": ["with an unknown outcome"],
+  "p99": [", p99 "],
+  "violation": ["not linearizable", "not sequential", "not causal"]
+};
+const says = (text, fact) => STORED_WORDS[fact].find((words) => text.includes(words));

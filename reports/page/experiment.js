@@ -8,7 +8,7 @@
   const VERDICTS = {pass: "passed", fail: "failed", inconclusive: "is inconclusive", "expected-failure": "had only accepted findings"};
   const verdictText = VERDICTS[result.outcome] + (run.results.length > 1 ? ` with ${run.results.length} seeds` : "");
 
-  // Earlier releases recorded only the error of CEL.
+  // text of: CEL, whose error alone earlier releases recorded
   function missingCount() {
     const found = result.message.match(/status\.(\w+Replicas|replicas|number\w+|active|succeeded|failed)\b.*no such key: \1\b/);
     return found && h("p", {class: "explanation"},

@@ -12,9 +12,9 @@ function runFacts(run) {
 
 // The steps of a behaviour are checks. Those of an experiment are a log, in which only a steady state that holds is good
 // news, and which also reports failures that did not decide the verdict.
-const WARNINGS = /: failed for |had no effect|could not be evaluated|was not injected|did not happen|did not go as planned|^waiting for |^still terminating/;
 function logTone(step) {
-  return WARNINGS.test(step.text) ? "warned" : step.text.startsWith("the steady state holds") ? "good" : "plain";
+  const isOldWarning = step.text.includes("did not happen"); // text of: results of earlier releases
+  return isOldWarning || says(step.text, "warning") ? "warned" : says(step.text, "steadyState") ? "good" : "plain";
 }
 
 function stepList(result, toneOf = () => "good") {
@@ -91,7 +91,7 @@ function objectTimeline(timeline) {
 
 // The faults, probes, load and warning Events of an experiment (chaos/experiments/runner/experiment_timeline.h).
 function experimentTimeline(result) {
-  const watched = result.steps.filter((step) => !/^(nothing is left|still terminating|left behind)/.test(step.text));
+  const watched = result.steps.filter((step) => !says(step.text, "cleanUp"));
   const entries = result.timeline;
   const end = [...entries, ...watched].reduce((most, entry) => Math.max(most, entry.at_ms), entries[0].at_ms + 1);
   const scale = timeScale(entries[0].at_ms, end);
@@ -115,16 +115,18 @@ function experimentTimeline(result) {
     return isRecovery ? lane("recovery after the faults", "", failures)
       : lane(object, "probe", bar("holding", events[0].at_ms, end, "", "No failure was seen"), failures);
   }
+  // text of: results of earlier releases
+  const isTroubled = (entry) => says(entry.detail, "unknownOutcome") || /unknown|without answer/.test(entry.detail);
   function loadLane(object, events) {
     const most = events.reduce((high, entry) => Math.max(high, parseInt(entry.event, 10)), 1);
-    return lane(object.slice("load ".length), "load", events.map((entry) => h("div", {class: "column" + (/unknown|without answer/.test(entry.detail) ? " troubled" : ""),
+    return lane(object.slice("load ".length), "load", events.map((entry) => h("div", {class: "column" + (isTroubled(entry) ? " troubled" : ""),
       style: `${scale.between(entry.at_ms, Math.min(entry.at_ms + 1000, end))};height:${Math.max(100 * parseInt(entry.event, 10) / most, 8)}%`,
       title: [time(entry.at_ms), entry.event, entry.detail].filter(Boolean).join(", ")})));
   }
   // Two lanes with a column for each second: the share of failed requests, and the 99th percentile of the others.
   function trafficLanes(object, events) {
     const seconds = events.map((entry, i) => ({entry, until: events[i + 1] ? events[i + 1].at_ms : end,
-      failed: parseInt(entry.detail, 10) / parseInt(entry.event, 10), p99: +(entry.detail.match(/p99 (\d+) ms/) || [0, 0])[1]}));
+      failed: parseInt(entry.detail, 10) / parseInt(entry.event, 10), p99: parseInt(entry.detail.split(STORED_WORDS.p99[0])[1], 10) || 0}));
     const columns = (kind, heightOf) => seconds.filter(heightOf).map((second) => h("div", {class: "column " + kind,
       style: `${scale.between(second.entry.at_ms, second.until)};height:${Math.max(100 * heightOf(second), 8)}%`,
       title: `${time(second.entry.at_ms)}: ${second.entry.event}, ${second.entry.detail}`}));
@@ -139,7 +141,7 @@ function experimentTimeline(result) {
   const KINDS = [[faultLane, (first) => first.event === "begins"],
     [trafficLanes, (first) => first.object.startsWith("traffic ") && /^\d+ /.test(first.event)],
     [probeLane, (first) => first.event === "holds" || first.event === "fails"],
-    [loadLane, (first) => /^\d+ operations$/.test(first.event)], [warningLane, () => true]];
+    [loadLane, (first) => says(first.event, "operations")], [warningLane, () => true]];
   // All steps that upgrade one component share a lane.
   const objects = byObject(entries, (entry) => entry.object.replace(/^(step \S+) from \S+ to \S+$/, "$1"));
   const lanes = KINDS.flatMap((kind) => objects

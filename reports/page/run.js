@@ -33,8 +33,8 @@
 
   // The explanations of checkers without a witness mostly begin like "not linearizable (5 operations)".
   function violation(checker) {
-    const property = /^not [\w-]+/.exec(checker.words);
-    return witnessOf(checker).headline || (property ? "is " + property[0] : "");
+    const property = says(checker.words.split("\n")[0], "violation");
+    return witnessOf(checker).headline || (property ? "is " + property : "");
   }
 
   function verdict() {

@@ -78,6 +78,16 @@ void TurnRefutationsInto(const reports::Finding& like, Evidence& evidence) {
     evidence.findings.emplace_back(like).message = std::move(text);
 }
 
+bool AllOver(const std::vector<std::unique_ptr<FaultCourse>>& courses) {
+  return std::ranges::all_of(courses, [](const auto& course) { return course->over(); });
+}
+
+Time EndOfFaults(const std::vector<std::unique_ptr<FaultCourse>>& courses, fixtures::Cluster& cluster) {
+  if (courses.empty() || !AllOver(courses) || cluster.backend() != fixtures::Backend::kRemote)
+    return cluster.env().Now();
+  return (*std::ranges::max_element(courses, {}, &FaultCourse::ended))->ended();
+}
+
 int64_t CountEffective(const std::vector<std::unique_ptr<FaultCourse>>& courses) {
   return std::ranges::count_if(courses, [](const auto& course) { return IsEffective(*course); });
 }

@@ -35,6 +35,9 @@ std::string GapOf(const FaultCourse& course);
 // else its own.
 api::Value HoldStatus(std::string_view state, const std::vector<std::unique_ptr<FaultCourse>>& courses,
                       const std::string& gap);
+bool AllOver(const std::vector<std::unique_ptr<FaultCourse>>& courses);
+// The present, except on a user's cluster: faults of agents may have ended long before their reports arrived.
+Time EndOfFaults(const std::vector<std::unique_ptr<FaultCourse>>& courses, fixtures::Cluster& cluster);
 // The number of faults that began, and are not known to have had no effect.
 int64_t CountEffective(const std::vector<std::unique_ptr<FaultCourse>>& courses);
 Evidence EvidenceOfFaults(const std::vector<std::unique_ptr<FaultCourse>>& courses);

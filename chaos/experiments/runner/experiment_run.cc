@@ -241,7 +241,7 @@ class Runner {
     if (options_.disruption != nullptr) return Disrupt(*options_.disruption);
     if (options_.is_released) Hold(longest + patience);
     if (load_) load_->Work(longest + kCalm, [this] { return MustStop(); });
-    cluster_.Pump([this] { return MustStop() || AllOver(); }, longest + patience);
+    cluster_.Pump([this] { return MustStop() || AllOver(courses_); }, longest + patience);
   }
 
   size_t Occasions() const {
@@ -312,10 +312,6 @@ class Runner {
     Weigh(evidence);
   }
 
-  bool AllOver() const {
-    return std::ranges::all_of(courses_, [](const auto& course) { return course->over(); });
-  }
-
   void OnBroken(const SteadyState::Failure& failure) {
     stop_.Look();  // Ctrl-C ends the commands of probes as well
     const Duration allowed = failure.probe->may_fail_for;
@@ -366,7 +362,7 @@ class Runner {
   // Whatever happened, all is undone.
   void Recover() {
     limit_.Stop();
-    const Time healed = EndOfFaults();
+    const Time healed = EndOfFaults(courses_, cluster_);
     for (const auto& course : courses_) course->Stop();
     if (cluster_.faults() != nullptr) cluster_.faults()->HealAll();
     healed_ = healed;
@@ -396,18 +392,12 @@ class Runner {
 
   void AwaitUndo() {
     const bool may_leave = options_.is_disposable || options_.keep_journal;
-    if (!cluster_.Pump([&] { return AllOver() || (is_stopped_ && may_leave); }, experiment_.recover_within)) {
+    if (!cluster_.Pump([&] { return AllOver(courses_) || (is_stopped_ && may_leave); }, experiment_.recover_within)) {
       const std::string why = "a fault could not be undone";
       if (!Found({.rule = "fault-remains", .message = why})) Doubt(why);
       return;
     }
-    if (!AllOver() && options_.keep_journal) cluster_.Pump([this] { return AllOver(); }, kToUndo);
-  }
-
-  // Agents' faults may have ended long before their reports arrived.
-  Time EndOfFaults() const {
-    if (courses_.empty() || !AllOver() || cluster_.backend() != fixtures::Backend::kRemote) return cluster_.env().Now();
-    return (*std::ranges::max_element(courses_, {}, &FaultCourse::ended))->ended();
+    if (!AllOver(courses_) && options_.keep_journal) cluster_.Pump([this] { return AllOver(courses_); }, kToUndo);
   }
 
   void Judge() {

@@ -110,6 +110,7 @@ class AgentBreak : public BreakAtWork {
     return reported.empty() ? problem_ : reported;
   }
 
+  // text of: the reports of agents, whose release may be another one; wire_text_test.cc fixes the words
   std::string limit() const override {
     std::vector<std::string> limits;
     for (const std::string& limit : {pods_.limit(), DescribeShortfall(plan_.share, victims_.names.size())}) {

@@ -39,6 +39,7 @@ Status TrafficPod::Start(const std::vector<Objective>& objectives, const ReadVar
   if (Status created = Create(read); !created.ok()) return created;
   const Status chosen = Await(kTrafficPodStartTime, [&] { return !log_.refusal.empty() || !log_.batches.empty(); });
   if (!chosen.ok()) return chosen;
+  // text of: the log of a traffic pod, whose release may be another one; wire_text_test.cc fixes the words
   if (log_.refusal == kSucceedsOffline) {
     return {
         Code::kFailedPrecondition,
