@@ -25,7 +25,7 @@ class Behaviour(NamedTuple):
 
 def behaviour(id: str, *, level: str = "must", source: Union[str, Sequence[str]] = (), given: str = "", when: str = "",
               then: str = "") -> Callable[[F], F]:
-    """Declares that a test checks a behaviour. Its result then appears in the reports and in `kubeproof behaviours`.
+    """Declares that a test checks a behaviour. Its result appears in the reports and in `kubeproof conform list`.
 
     Args:
         id: a stable name of the form area/topic/claim, in lowercase. An ID of the built-in catalogue adds a test to

@@ -107,8 +107,8 @@ class Cluster(Injecting):
         a seed always gives the same run.
 
         Args:
-            workload: a `Workload`, or a name of `kubeproof run` such as "queue". A named workload is compiled and
-                much faster, and needs a named nemesis.
+            workload: a `Workload`, or a name of `kubeproof history record` such as "queue". A named workload is
+                compiled and much faster, and needs a named nemesis.
             on: the result of `stateful`. The workload's `connect` gets its servers, and the run keeps their logs.
             clients: the number of concurrent clients.
             rate: the operations that each client begins per second, on average.

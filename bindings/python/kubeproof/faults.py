@@ -253,7 +253,8 @@ class Faults(Injector):
         self._faults.draw_by(seed)
 
     def begin(self, fault: str) -> None:
-        """Injects a fault by its name in `kubeproof run --help`, such as "kill:leader" or "delay:minority:amount=50ms".
+        """Injects a fault by its name in `kubeproof history record --help`, such as "kill:leader" or
+        "delay:minority:amount=50ms".
 
         If the fault lasts, `end` ends it. If there is no such target at the moment, nothing happens.
 
@@ -321,7 +322,7 @@ class Faults(Injector):
 
     def _begin(self, words: str, kind: str, process: str, peer: str = "", *, seconds: float = 0,
                probability: float = 0) -> None:
-        """A fault by its name in `kubeproof run --help`; `words` are for the listener."""
+        """A fault by its name in `kubeproof history record --help`; `words` are for the listener."""
         self._refuse_after_run()
         with self._naming_backends(kind):
             self._faults.start(kind, self._known(process), peer and self._known(peer), seconds, probability)

@@ -1,4 +1,4 @@
-"""The nemeses that are given by name, in the syntax of `kubeproof run`."""
+"""The nemeses that are given by name, in the syntax of `kubeproof history record`."""
 
 from __future__ import annotations
 

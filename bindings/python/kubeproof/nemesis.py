@@ -50,7 +50,7 @@ def mix(*nemeses: Union[str, Nemesis, Sequence[Nemesis]]) -> Sequence[Nemesis]:
 
 
 def named(faults: str) -> Sequence[Nemesis]:
-    """Returns the nemeses for a list of faults in the syntax of `kubeproof run`.
+    """Returns the nemeses for a list of faults in the syntax of `kubeproof history record`.
 
     >>> kp.nemesis.named("partition:majority-ring:every=3s,loss:leader:probability=0.5,move-leader,compact")
 

@@ -27,7 +27,7 @@ def _are_programs(target: Any) -> bool:
 
 
 class RecurringFault:
-    """Injects one fault again and again, at the intervals of `kubeproof run`."""
+    """Injects one fault again and again, at the intervals of `kubeproof history record`."""
 
     def __init__(self, fault: str, target: Any, fields: Mapping[str, Any], every: float, lasting: float):
         if every <= 0 or lasting <= 0:

@@ -138,9 +138,9 @@ class Run:
     def save(self, folder: Union[str, Path]) -> Path:
         """Writes the history and its reports into a directory, and returns the path of report.html.
 
-        The report is that of `kubeproof run`. It shows the latest verdict, latency and throughput, the operations of
-        each client, and the faults. results.json, junit.xml and summary.md have the same verdict. `kubeproof serve`
-        lists a directory of such directories. The servers' logs are in `logs/NAME.log`.
+        The report is that of `kubeproof history record`. It shows the latest verdict, latency and throughput, the
+        operations of each client, and the faults. results.json, junit.xml and summary.md have the same verdict.
+        `kubeproof report serve` lists a directory of such directories. The servers' logs are in `logs/NAME.log`.
         """
         verdict = self._latest_verdict()
         _kubeproof.write_history(str(folder), self._about, self.history._history, ", ".join(self._checkers) or "check",
