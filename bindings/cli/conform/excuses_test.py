@@ -169,6 +169,34 @@ class Excuses(unittest.TestCase):
                             "changes new configmaps: it adds example.com/owner to their annotations")
         self.assert_outcome(self.conform(also_broken, ids, code=1)[0][ids[0]], "fail")
 
+    def test_a_controller_that_adds_finalizers_excuses_only_a_deletion_that_they_delay(self):
+        held = set()
+
+        def set_finalizers(path, finalizers):
+            current = self.api.call(path)
+            current["metadata"]["finalizers"] = finalizers
+            self.api.call(path, current, method="PUT")
+
+        def holding(method, path, _headers, _body):
+            """Releases the objects when their namespace is deleted."""
+            path = path.partition("?")[0]
+            if method in ("GET", "DELETE") and re.search(r"-kp-\w+/configmaps/", path) and path not in held:
+                held.add(path)
+                set_finalizers(path, ["example.com/hold"])
+            elif method == "DELETE":
+                for each in [each for each in held if each.startswith(path + "/")]:
+                    held.remove(each)
+                    set_finalizers(each, [])
+
+        def also_broken(method, path, *rest):
+            is_refused = method == "DELETE" and "/configmaps/a" in path
+            return refusal("no", 400) if is_refused else holding(method, path, *rest)
+
+        ids = ["api/delete/answers-success-then-404", PLAIN]
+        self.assert_outcome(self.conform(holding, ids)[0][ids[0]], "not-applicable",
+                            "it adds example.com/hold to their finalizers")
+        self.assert_outcome(self.conform(also_broken, ids, code=1)[0][ids[0]], "fail")
+
     def test_a_foreign_limit_range_excuses_only_tests_of_resources(self):
         limits = {"spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}}]}}
         ids = ["pods/resources/class-of-service", "validation/pods/resources", "pods/defaults/of-the-pod"]

@@ -65,8 +65,9 @@ class Findings(unittest.TestCase):
                                    "properties/raft/figure-eight"]}
         for name, command in commands.items():
             with self.subTest(name):
-                entries = [{"finding": rule, "reason": "It is known."}
-                           for rule in {finding["rule"] for finding in self.failures_of(name, commands)} | {"no-recovery"}]
+                # An experiment goes on after an accepted failure, and then also misses its recovery.
+                rules = {"no-recovery", *(finding["rule"] for finding in self.failures_of(name, commands))}
+                entries = [{"finding": rule, "reason": "It is known."} for rule in rules]
                 (self.directory / "accepted.yaml").write_text(json.dumps(entries))
                 for excuse in ["--accept", "accepted.yaml"], ["--baseline", name]:
                     self.assertRegex(self.kubeproof(1, *command, *excuse).splitlines()[-1], "^FAIL: .*the mutant")
