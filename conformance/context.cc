@@ -151,6 +151,11 @@ Context::ApiResult Context::Do(const std::string& what, const Call& call) {
     Sleep(kRetryPause);
     result = Await(call);
   }
+  // A kubelet may delay the restart of a killed API server or etcd member for minutes.
+  if (!result.ok() && IsLost(result.error()) && gate_ && !mark_.empty() && !in_truce_) {
+    const Truce truce(*this);
+    return Do(what, call);
+  }
   CheckAnswer(result);
   return result;
 }
@@ -277,11 +282,16 @@ api::ApiResult<transport::HttpResponse> Context::Raw(const std::string& method, 
   }
   const std::string sent = Pods() != nullptr ? Pods()->RawBody(method, target, body) : body;
   Time deadline = cluster_.env().Now() + kCallBudget;
+  std::optional<Truce> truce;  // as in Do
   for (bool is_repeated = false;; is_repeated = true) {
     AwaitTurn();
     const Answer last = fixtures::AwaitResponse<transport::HttpResponse>(
         cluster_, kCallBudget, [&](auto done) { client().Raw(method, target, content_type, accept, sent, done); });
     const ApiStatus error = !last.ok() ? last.error() : last->status >= 400 ? client::RefusalOf(*last) : ApiStatus();
+    if (!error.ok() && IsLost(error) && cluster_.env().Now() >= deadline && gate_ && !mark_.empty() && !in_truce_) {
+      truce.emplace(*this);
+      deadline = cluster_.env().Now() + kCallBudget;
+    }
     if (error.ok() || !IsLost(error) || cluster_.env().Now() >= deadline) {
       if (!error.ok() && !(error.code() == 401 && IsProxied(target))) CheckRefusal(error);
       if (!last.ok()) CheckAnswer(error);
@@ -420,7 +430,9 @@ void Context::Every(Duration period, std::function<void()> chore) {
 
 void Context::Eventually(std::string_view what, FunctionRef<bool()> holds, Duration within) {
   // With many parts, one would always be waiting, and no fault would ever be injected.
-  if (root_ != this && gate_ && !in_truce_ && HoldsWithin(holds, within)) return;
+  // On a user's cluster, the setup of a test would also use up its few faults.
+  const bool waits_under_faults = root_ != this || !mark_.empty();
+  if (waits_under_faults && gate_ && !in_truce_ && HoldsWithin(holds, within)) return;
   Truce truce(*this);
   const bool is_stock = cluster_.backend() == fixtures::Backend::kRemote || cluster_.Has("stock");
   if (within == kUsualWait && is_stock) within *= kPatience;

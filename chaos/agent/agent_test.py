@@ -161,6 +161,23 @@ class Agents(unittest.TestCase):
                               capture_output=True, text=True, check=False, timeout=200)
         return done.returncode, done.stdout + done.stderr
 
+    def test_conform_has_the_faults_of_nodes_and_withdraws_them_if_it_is_killed(self) -> None:
+        def config_maps(label: str) -> list[Any]:
+            return self.admin.call(f"/api/v1/configmaps?labelSelector=chaos.kubeproof/{label}")["items"]
+
+        command = [program, "conform", "--kubeconfig=" + self.cluster.kubeconfig, "--faults",
+                   "--id=properties/api/label-selectors,api/object/create-answers-201"]
+        plan = subprocess.run([*command, "--dry-run"], capture_output=True, text=True, check=True)
+        self.assertRegex(plan.stderr, r"kill kubelet for 5s-20s: one of node-1, node-2\n  pause kubelet .*\n"
+                                      r"  partition node .*\n  limit: the faults spare apiserver, ")
+        self.assertIn("create-answers-201: with --faults, only properties and histories run", plan.stdout)
+        with subprocess.Popen([*command, "--allow-disruptive", f"--out={self.folder}/conform"],
+                              stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as run:
+            was_ordered = wait_until(lambda: config_maps("run"), 60)
+            run.kill()
+        self.assertTrue(was_ordered)
+        self.assertTrue(wait_until(lambda: not config_maps("run") and not config_maps("journal"), 30))
+
     def test_a_fault_that_breaks_off_gives_no_verdict(self) -> None:
         def injectors() -> list[str]:
             found = []

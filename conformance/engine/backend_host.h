@@ -91,6 +91,8 @@ class BackendHost {
   virtual std::string Remarks() const { return ""; }
   // Lines for people about these results of tests that were left out; "" for a cluster of our own.
   virtual std::string DescribeLeftOut(const std::vector<reports::TestResult>&) const { return ""; }
+  // Clauses about what a run on this cluster cannot show.
+  virtual std::vector<std::string> Limits() const { return {}; }
   // After Look; null for a cluster of our own.
   virtual const ClusterRelease* Release() const { return nullptr; }
   // In the parent, before a worker starts: what workers are given may have expired.

@@ -18,7 +18,7 @@ using Words = std::set<std::string>;
 constexpr Duration kRehearsalLimit = 1h;
 
 struct OwnRule {
-  std::string_view when;  // "" for always, "pods", or an add-on
+  std::string_view when;  // "" for always, "pods", "faults", or an add-on
   std::string_view verbs;
   std::string_view group;
   std::string_view resources;
@@ -48,12 +48,15 @@ constexpr OwnRule kOwnRules[] = {
     {"default-storage-class", "list", "storage.k8s.io", "storageclasses"},
     {"ingress", "list", "networking.k8s.io", "ingressclasses"},
     {"network-policies", "list", "apps", "daemonsets"},
+    {"faults", "patch", "", "configmaps"},
+    {"faults", "get list watch", "coordination.k8s.io", "leases"},
 };
 
 Permissions OwnPermissions(const std::vector<const Entry*>& entries, const ClusterShape& shape) {
   Permissions permissions;
   for (const OwnRule& rule : kOwnRules) {
     const auto needs_rule = [&](const Entry* entry) {
+      if (rule.when == "faults") return shape.faults;
       return rule.when == "pods" ? conformance::RunsPods(*entry) || entry->area() == "scheduling"
                                  : Needed(*entry, rule.when) > 0;
     };

@@ -46,7 +46,7 @@ std::string FaultTally::Table() const {
   if (tests_ == 0) return "";
   auto line = [](const std::string& name, const std::string& cells) {
     std::string padded = name;
-    padded.resize(std::max<size_t>(name.size(), 22), ' ');
+    padded.resize(std::max<size_t>(name.size(), 24), ' ');
     return "  " + padded + cells + "\n";
   };
   std::string text = "faults injected in " + std::to_string(tests_) + " tests (count, and percentage of tests):\n";

@@ -8,6 +8,7 @@
 #include "conformance/engine/cluster_survey.h"
 #include "conformance/engine/exclusions.h"
 #include "conformance/engine/left_out.h"
+#include "conformance/engine/remote_faults.h"
 #include "conformance/engine/remote_offers.h"
 #include "conformance/guest/add_ons.h"
 #include "conformance/guest/admission_changes.h"
@@ -76,7 +77,11 @@ class RemoteHost : public BackendHost {
     };
     conformance::UsePodRules({.enabled = true, .patch = shape.pod_patch});
   }
-  ~RemoteHost() override { conformance::UsePodRules({}); }
+  ~RemoteHost() override {
+    // A run that could not start has no clean-up, and no fault either.
+    if (faults_ && observed_ && !has_cleaned_up_) (void)faults_->Close(*observed_);
+    conformance::UsePodRules({});
+  }
 
   fixtures::Backend backend() const override { return fixtures::Backend::kRemote; }
 
@@ -110,7 +115,7 @@ class RemoteHost : public BackendHost {
     if (const std::string text = release_.ToText(); !text.empty()) introduction_ += "\n" + text;
     introduction_ += "\neverything that the tests create has " + mark_ +
                      " in its name; if the run is killed, clean up with: " + CleanUpCommand();
-    return Status::Ok();
+    return shape_.faults ? LookForFaults(**cluster) : Status::Ok();
   }
 
   std::string Introduction() const override { return introduction_; }
@@ -130,6 +135,7 @@ class RemoteHost : public BackendHost {
     auto cluster = Connect();
     if (!cluster.ok()) return cluster.status();
     observed_ = std::move(*cluster);
+    if (Status opened = faults_ ? faults_->Open(*observed_, shape_) : Status::Ok(); !opened.ok()) return opened;
     NewGuest();
     // Before any namespace is created, because none could be deleted.
     if (!apis_.down.empty()) {
@@ -201,10 +207,16 @@ class RemoteHost : public BackendHost {
   std::string DescribeLeftOut(const std::vector<TestResult>& results) const override {
     return LeftOut(results, {AllOffers(), more_nodes_});
   }
+  std::vector<std::string> Limits() const override {
+    return faults_ ? faults_->menu().limits : std::vector<std::string>();
+  }
+  bool OneAtATime() const override { return shape_.faults; }
   const ClusterRelease* Release() const override { return &release_; }
   Capabilities Offers(const Entry&) const override { return AllOffers(); }
 
   std::optional<reports::Lack> Lacks(const Entry& entry) override {
+    if (shape_.faults && !conformance::IsGenerated(entry.id))
+      return "with --faults, only properties and histories run on your cluster";
     if ((shape_.quick && is_broken_) || (!apis_.down.empty() && !is_preview_)) return std::nullopt;
     if (auto lack = is_preview_ ? std::nullopt : LackOfImage(entry)) return lack;
     if (const auto found = exclusions_.reasons.find(entry.id); found != exclusions_.reasons.end()) return found->second;
@@ -255,19 +267,17 @@ class RemoteHost : public BackendHost {
     }
     Job own = job;
     own.obstacle = conformance::ObstacleOf;
-    return guest_->Run(own, **cluster);
+    return faults_ ? faults_->Run(*guest_, own, entry, **cluster) : guest_->Run(own, **cluster);
   }
 
   conformance::GuestRun* Guest() override { return guest_ ? &*guest_ : nullptr; }
 
   Status CleanUp(Duration patience) override {
-    auto cluster = Connect();
-    if (!cluster.ok()) return Left(cluster.status().message());
-    const auto left = RemoveLeftovers(**cluster, mark_, patience, IsInterrupted);
-    if (!left.ok()) return Left(left.status().message());
-    // What nobody waits for goes by itself.
-    const bool gone = left->empty() || patience == Duration(0);
-    return gone ? Status::Ok() : Left(Join(*left, ", ") + " still there");
+    has_cleaned_up_ = true;
+    const Status closed = faults_ && observed_ ? faults_->Close(*observed_) : Status::Ok();
+    const Status removed = RemoveObjects(patience);
+    if (closed.ok() || removed.ok()) return closed.ok() ? removed : closed;
+    return {closed.code(), closed.message() + "\n" + removed.message()};
   }
 
   Status RemoveRun(const std::string& mark) {
@@ -281,20 +291,39 @@ class RemoteHost : public BackendHost {
   std::string RecipeFlags() const override {
     const std::string add_ons = Join(shape_.required_add_ons, ",");
     return Where() + (add_ons.empty() ? "" : " --require-add-ons " + add_ons) + (shape_.slow ? " --slow" : "") +
-           (shape_.allow_disruptive ? " --allow-disruptive" : "") + (shape_.allow_no_pods ? " --allow-no-pods" : "") +
-           (shape_.fresh_namespaces ? " --fresh-namespaces" : "") +
+           (shape_.faults ? " --faults" : "") + (shape_.allow_disruptive ? " --allow-disruptive" : "") +
+           (shape_.allow_no_pods ? " --allow-no-pods" : "") + (shape_.fresh_namespaces ? " --fresh-namespaces" : "") +
            (shape_.docker_config.empty() ? "" : " --docker-config " + reports::ShellWord(shape_.docker_config)) +
            (shape_.pod_patch_file.empty() ? "" : " --pod-patch " + reports::ShellWord(shape_.pod_patch_file)) +
            LabelFlags();
   }
 
  private:
+  Status LookForFaults(fixtures::Cluster& cluster) {
+    Result<chaos::FaultMenu> menu = chaos::SurveyFaults(cluster);
+    if (!menu.ok()) return {menu.status().code(), "--faults: " + menu.status().message()};
+    introduction_ += "\n" + faults_.emplace(std::move(*menu)).menu().ToText();
+    options_.capabilities.insert("apiserver");  // a test gets its namespace before its first fault
+    return Status::Ok();
+  }
+
+  Status RemoveObjects(Duration patience) {
+    auto cluster = Connect();
+    if (!cluster.ok()) return Left(cluster.status().message());
+    const auto left = RemoveLeftovers(**cluster, mark_, patience, IsInterrupted);
+    if (!left.ok()) return Left(left.status().message());
+    // What nobody waits for goes by itself.
+    const bool gone = left->empty() || patience == Duration(0);
+    return gone ? Status::Ok() : Left(Join(*left, ", ") + " still there");
+  }
+
   void NewGuest() {
     guest_.emplace(*observed_, conformance::GuestOptions{.mark = mark_,
                                                          .namespace_labels = shape_.namespace_labels,
                                                          .interrupted = IsInterrupted,
                                                          .is_quick = shape_.quick,
-                                                         .reuses_namespaces = !shape_.fresh_namespaces});
+                                                         .reuses_namespaces = !shape_.fresh_namespaces,
+                                                         .has_faults = shape_.faults});
   }
 
   Capabilities AllOffers() const {
@@ -446,6 +475,8 @@ class RemoteHost : public BackendHost {
   std::optional<conformance::ImageProbe> image_;
   std::unique_ptr<fixtures::RemoteCluster> observed_;  // the parent's connection
   std::optional<conformance::GuestRun> guest_;
+  std::optional<RemoteFaults> faults_;
+  bool has_cleaned_up_ = false;
   bool is_broken_ = false;  // already at the start
   AddOnSurvey add_ons_{shape_.required_add_ons};
 };

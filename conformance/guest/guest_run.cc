@@ -9,6 +9,7 @@
 #include "conformance/guest/footprint.h"
 #include "conformance/test_image.h"
 #include "fixtures/backends/cluster/waiting.h"
+#include "reference/base/strings.h"
 #include "reports/conformance_claim.h"
 
 namespace kp::conformance {
@@ -29,6 +30,9 @@ constexpr Duration kQuickPatience = 40s;
 constexpr Duration kStuckAfter = 3min;
 // The object of the timeline entry by which a worker hands a namespace back.
 constexpr std::string_view kSpareEntry = "spare namespace";
+// Those by which it reports on its faults.
+constexpr std::string_view kDisturbanceEntry = "disturbance";
+constexpr std::string_view kLostRecoveryEntry = "lost recovery";
 
 bool NeedsCapability(const Entry& entry, std::string_view capability) {
   return std::ranges::any_of(entry.needs, [&](const Need& need) { return need.capability == capability; });
@@ -36,9 +40,6 @@ bool NeedsCapability(const Entry& entry, std::string_view capability) {
 
 // A cluster has only one API for external metrics.
 bool ServesMetrics(const Entry& entry) { return entry.area() == "autoscaling" && NeedsCapability(entry, "disruption"); }
-bool NeedsScheduler(const Entry& entry) {
-  return RunsPods(entry) || entry.area() == "scheduling" || entry.id.starts_with("properties/scheduling/");
-}
 
 // Tests of other areas look at what controllers put into a new namespace, or always leave traces in it.
 bool SharesNamespace(const Entry& entry) {
@@ -48,6 +49,22 @@ bool SharesNamespace(const Entry& entry) {
 }  // namespace
 
 bool RunsPods(const Entry& entry) { return NeedsCapability(entry, "nodes") || NeedsCapability(entry, "dns"); }
+
+bool NeedsScheduler(const Entry& entry) {
+  return RunsPods(entry) || entry.area() == "scheduling" || entry.id.starts_with("properties/scheduling/");
+}
+
+// The clock of a worker is that of its parent.
+void NoteDisturbance(TestResult& result, Time from, Time to) {
+  result.timeline.push_back({{},
+                             std::string(kDisturbanceEntry),
+                             std::to_string(from.time_since_epoch().count()),
+                             std::to_string(to.time_since_epoch().count())});
+}
+
+void NoteLostRecovery(TestResult& result, const std::string& evidence) {
+  result.timeline.push_back({{}, std::string(kLostRecoveryEntry), "", evidence});
+}
 
 int PodTestsAtOnce(int nodes, Duration pod_start_time) {
   constexpr Duration kPrompt = 6s;
@@ -67,10 +84,18 @@ const ProbeSite* GuestRun::Site() {
   return site_->ok() ? &**site_ : nullptr;
 }
 
+ReactionTimes GuestRun::Undisturbed(ReactionTimes times) const {
+  for (const std::pair<Time, Time>& period : disturbed_) {
+    std::erase_if(times,
+                  [&](const ReactionTime& time) { return time.ended >= period.first && time.began <= period.second; });
+  }
+  return times;
+}
+
 ReactionTimes GuestRun::AllReactions() const {
   ReactionTimes times = census_ ? census_->deletion_times() : ReactionTimes();
   if (meter_) times.insert(times.end(), meter_->times().begin(), meter_->times().end());
-  return times;
+  return Undisturbed(std::move(times));
 }
 
 bool GuestRun::FindOutage() {
@@ -229,15 +254,25 @@ std::optional<size_t> GuestRun::Next() {
   return index;
 }
 
-TestResult GuestRun::Run(Job job, fixtures::Cluster& cluster) const {
+TestResult GuestRun::Run(Job job, fixtures::Cluster& cluster, const Disturbance& disturbance) const {
   // The names of an earlier run may still be in use there.
   job.salt = cluster.env().random().Next();
   job.mark = options_.mark;
   job.namespace_labels = options_.namespace_labels;
   Footprint footprint({options_.mark, next_shares_, next_spare_});
-  TestResult result = RunJob(job, cluster);
+  TestResult result = RunJob(job, cluster, disturbance);
   if (!footprint.spare().empty()) result.timeline.push_back({{}, std::string(kSpareEntry), "", footprint.spare()});
   return result;
+}
+
+void GuestRun::TakeFaultNotesFrom(TestResult& result) {
+  std::erase_if(result.timeline, [this](const reports::TimelineEntry& entry) {
+    const auto time = [](const std::string& text) { return Time(Duration(ParseInt(text).value_or(0))); };
+    if (entry.object == kDisturbanceEntry) disturbed_.emplace_back(time(entry.event), time(entry.detail));
+    if (entry.object == kLostRecoveryEntry)
+      AddOutage({"recovery", "the cluster did not recover from the faults: " + entry.detail, Outage::Blocks::kAll});
+    return entry.object == kDisturbanceEntry || entry.object == kLostRecoveryEntry;
+  });
 }
 
 void GuestRun::TakeSpareFrom(TestResult& result) {
@@ -249,11 +284,18 @@ void GuestRun::TakeSpareFrom(TestResult& result) {
 std::optional<TestResult> GuestRun::Judge(size_t index, TestResult result, Ending ending) {
   const Time began = running_.extract(index).mapped();
   const Time ended = began + result.duration;
+  TakeFaultNotesFrom(result);
   TakeSpareFrom(result);
   const bool had_spare = in_spares_.erase(index) > 0;
   const auto first_attempt = repeated_.find(index);
   if (first_attempt != repeated_.end()) {
     result.steps.insert(result.steps.begin(), {{}, "the first attempt had no verdict", first_attempt->second, true});
+  }
+  if (options_.has_faults && ending == Ending::kKilledAtDeadline) {
+    disturbed_.emplace_back(began, ended);
+    result.outcome = Outcome::kInconclusive;
+    reports::PutExcuse(result, "--job-timeout includes the faults and the recovery" + std::string(kMayBeWhy));
+    return result;
   }
   const bool hit_obstacle = result.timed_out && !result.failure.empty();
   if (result.outcome != Outcome::kFail && !hit_obstacle) return result;
@@ -273,7 +315,7 @@ std::optional<TestResult> GuestRun::Judge(size_t index, TestResult result, Endin
   const bool has_starved = ending == Ending::kKilledAtDeadline && options_.has_own_cluster(*tests_.at(index));
   const std::string evidence =
       has_starved ? "its time, which includes the start of its own cluster, ran out"
-                  : OverloadDuring(deletes_namespaces ? AllReactions() : meter_->times(), began, ended);
+                  : OverloadDuring(deletes_namespaces ? AllReactions() : Undisturbed(meter_->times()), began, ended);
   if (evidence.empty()) return result;
   result.outcome = Outcome::kInconclusive;
   reports::PutExcuse(result, "the cluster was overloaded" + std::string(kMayBeWhy));

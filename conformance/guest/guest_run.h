@@ -24,6 +24,12 @@ inline constexpr int kMostTerminatingNamespaces = 25;
 
 // Whether the behaviour's test runs pods. One that asks the cluster's DNS does so from a pod.
 bool RunsPods(const Entry& entry);
+bool NeedsScheduler(const Entry& entry);
+
+// For a worker that has injected faults. Slow reactions in this period are no sign of an overload.
+void NoteDisturbance(reports::TestResult& result, Time from, Time to);
+// The cluster has not recovered from a fault, which is an outage that blocks all tests.
+void NoteLostRecovery(reports::TestResult& result, const std::string& evidence);
 
 // How many tests with pods may run at once, given the time that the latest pod took to start.
 int PodTestsAtOnce(int nodes, Duration pod_start_time);
@@ -40,6 +46,7 @@ struct GuestOptions {
   // The health check covers every node and waits less, and no test starts after an outage.
   bool is_quick = false;
   bool reuses_namespaces = true;
+  bool has_faults = false;  // the tests run one at a time, and inject faults
 };
 
 class GuestRun {
@@ -63,7 +70,7 @@ class GuestRun {
   // The test that may start now.
   std::optional<size_t> Next();
   // In the worker. `cluster` is the worker's own connection.
-  reports::TestResult Run(Job job, fixtures::Cluster& cluster) const;
+  reports::TestResult Run(Job job, fixtures::Cluster& cluster, const Disturbance& disturbance = {}) const;
   enum class Ending : unsigned char { kByItself, kKilledAtDeadline };
   // The final result; nothing if the test had no verdict and will run once more.
   std::optional<reports::TestResult> Judge(size_t index, reports::TestResult result, Ending ending = Ending::kByItself);
@@ -86,12 +93,14 @@ class GuestRun {
 
  private:
   const ProbeSite* Site();
+  ReactionTimes Undisturbed(ReactionTimes times) const;
   ReactionTimes AllReactions() const;
   bool IsBlocked(const Entry& entry) const;
   bool HasRoomForNamespace() const;
   bool RunsAlone(const Entry& entry) const;
   bool MayStart(const Entry& entry) const;
   void CheckStuckNamespaces();
+  void TakeFaultNotesFrom(reports::TestResult& result);
   void TakeSpareFrom(reports::TestResult& result);
 
   fixtures::Cluster& cluster_;
@@ -112,6 +121,7 @@ class GuestRun {
   bool checks_nodes_ = true;
   int nodes_ = 0;  // that take the tests' pods
   std::vector<Outage> outages_;
+  std::vector<std::pair<Time, Time>> disturbed_;  // from each fault until the recovery
   HealthReport health_;
   std::optional<Time> last_check_;
   bool has_unchecked_failure_ = false;

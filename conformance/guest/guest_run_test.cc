@@ -76,6 +76,7 @@ class GuestRunTest : public testing::Test {
       const Time began = cluster_.env().Now();
       TestResult result = guest_.Run({.behaviour = {.id = entry.id, .body = body}}, cluster_);
       result.duration = cluster_.env().Now() - began;
+      if (note_faults_) note_faults_(result, began);
       if (auto judged = guest_.Judge(*next, std::move(result), ending_)) results.push_back(std::move(*judged));
     }
     guest_.CheckFailures();
@@ -105,8 +106,25 @@ class GuestRunTest : public testing::Test {
                    .has_own_cluster = [this](const Entry& entry) { return &entry == &alone_; },
                    .most_own_clusters = 1}};
   GuestRun::Ending ending_ = GuestRun::Ending::kByItself;
+  std::function<void(TestResult&, Time began)> note_faults_;
   int attempts_ = 0;
 };
+
+TEST_F(GuestRunTest, AnInjectedFaultIsNoOverloadThatExcusesATimeout) {
+  note_faults_ = [](TestResult& result, Time began) { NoteDisturbance(result, began, began + 21s); };
+  const std::vector<TestResult> results = RunTests(api_, 1, TimesOutUnderLoad);
+  ASSERT_EQ(results.size(), 1U);
+  EXPECT_EQ(results[0].outcome, Outcome::kFail);
+  EXPECT_EQ(attempts_, 1);
+}
+
+TEST_F(GuestRunTest, NoTestFollowsAFaultFromWhichTheClusterHasNotRecovered) {
+  note_faults_ = [](TestResult& result, Time) { NoteLostRecovery(result, "etcd is not ready"); };
+  const std::vector<TestResult> results = RunTests(api_, 3, CreatesConfigMap);
+  EXPECT_EQ(attempts_, 1);
+  EXPECT_EQ(results.back().outcome, Outcome::kFail);
+  EXPECT_THAT(results.back().message, HasSubstr("did not recover from the faults: etcd is not ready"));
+}
 
 TEST_F(GuestRunTest, PassesAnEmptiedNamespaceOn) {
   EXPECT_EQ(Passes(RunTests(api_, 3, CreatesConfigMap)), 3U);

@@ -55,7 +55,14 @@ Result<std::vector<const Entry*>> SelectEntries(ConformOptions& options) {
       std::fprintf(stderr, "kubeproof conform: warning: --%s %s matches no behaviour\n", flag, pattern.c_str());
     }
   }
-  return conformance::Select(conformance::BuiltinCatalogue(), options.selection);
+  conformance::Selection selection = options.selection;
+  const bool is_chosen = !selection.ids.empty() || !selection.areas.empty() || !selection.focus.empty();
+  if (options.shape.faults && options.backends[0] == Backend::kRemote && !is_chosen) {
+    for (const auto& [id, entry] : conformance::BuiltinCatalogue().entries) {
+      if (conformance::IsGenerated(id)) selection.ids.push_back(id);
+    }
+  }
+  return conformance::Select(conformance::BuiltinCatalogue(), selection);
 }
 
 // `worlds` narrows the selection to its behaviours.

@@ -23,6 +23,8 @@ void AddBackendModes(const ConformOptions& options, Modes& modes) {
     modes.push_back({.name = "on your own cluster",
                      .ignores = {"nodes", "members", "ip-family", "real-containers", "cni", "tls", "log-level"},
                      .refuses = {"etcd-servers"}});
+    if (shape.faults)
+      modes.push_back({.name = "with --faults on your own cluster", .ignores = {"jobs"}, .refuses = {"quick"}});
     return;
   }
   if (!shape.stock.given() && (shape.etcd.given() || !shape.etcd_binary.empty())) return AddStoreModes(shape, modes);
@@ -82,7 +84,7 @@ Status CheckModes(const Flags& flags, const ConformOptions& options) {
     return flags.CheckMode(
         {.name = "with --print-rbac",
          .uses = {"print-rbac", "backend", "id", "area", "basis", "only", "skip", "profile", "rerun-failed", "worlds",
-                  "shard", "quick", "slow", "allow-disruptive", "require-add-ons", "image", "docker-config"},
+                  "shard", "quick", "slow", "allow-disruptive", "faults", "require-add-ons", "image", "docker-config"},
          .refuses = {"dry-run", "list"}});
   }
   Modes modes;

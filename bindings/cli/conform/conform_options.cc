@@ -209,6 +209,8 @@ Status MakeSense(const Texts& texts, ConformOptions& options) {
   // There tests wait longer for single things than ours may take as a whole.
   if (options.backends[0] == Backend::kRemote || is_stock) options.job_timeout = 10min;
   if (options.shape.slow) options.job_timeout = 15min;
+  // A test includes its recoveries, each of which may take six minutes.
+  if (options.backends[0] == Backend::kRemote && options.shape.faults) options.job_timeout = 30min;
   if (Status status = ParseTime("job-timeout", texts.job_timeout, options.job_timeout); !status.ok()) return status;
   if (Status status = ParseLogLevel(texts.log_level, options.shape.log_level); !status.ok()) return status;
   if (Status status = ParseTls(texts.tls, options.shape.tls); !status.ok()) return status;
@@ -315,10 +317,10 @@ Status CheckTogether(const ConformOptions& options) {
     const std::vector<std::string> known(std::begin(conformance::kAddOns), std::end(conformance::kAddOns));
     return Invalid("--require-add-ons: expected some of " + Join(known, ", ") + ", got " + Quote(add_on));
   }
-  if (options.shape.faults && remote) {
+  if (options.shape.faults && remote && !options.shape.allow_disruptive && !options.dry_run && !options.list) {
     return Invalid(
-        "--faults works only with --backend sim or process; on your cluster, --allow-disruptive enables the "
-        "tests that cordon, taint and delete nodes");
+        "--faults kills, pauses and partitions parts of your cluster; add --allow-disruptive to consent, or --dry-run "
+        "to see these faults");
   }
   if (!options.shape.experiment.empty() && (remote || options.shape.faults || options.shape.etcd.given())) {
     return Invalid(

@@ -188,6 +188,7 @@ class ConformRun {
     if (const conformance::GuestRun* guest = hosts_.front()->Guest(); options_.shape.quick) {
       AddQuickEvidence(options_.shape, guest != nullptr ? guest->health() : conformance::HealthReport(), run.claim);
     }
+    for (const std::string& limit : hosts_.front()->Limits()) run.claim.Limit(limit);
     if (!options_.selection.skip.empty()) run.claim.Limit("not checked: --skip " + Join(options_.selection.skip, ","));
     if (baseline_) baseline_->AddToClaim(run);
     AddFlakiness(run);

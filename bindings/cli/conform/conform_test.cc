@@ -155,10 +155,9 @@ TEST(ConformOptions, SayInOneLineWhatIsWrong) {
       {{"--kubeconfig", "f", "--clean-up="},
        "--clean-up: expected the name of a run, such as kubeproof-7x2kfq, got \"\""},
       {{"--backend", "sim", "--kubeconfig", "f"}, "--kubeconfig works only with --backend remote"},
-      {{"--kubeconfig", "f", "--faults", "--allow-disruptive"},
-       "--faults works only with --backend sim or process; on your cluster, --allow-disruptive enables the tests "
-       "that "
-       "cordon, taint and delete nodes"},
+      {{"--kubeconfig", "f", "--faults"},
+       "--faults kills, pauses and partitions parts of your cluster; add --allow-disruptive to consent, or --dry-run "
+       "to see these faults"},
       {{"--kubeconfig", "f", "--namespace-labels", "a"}, "--namespace-labels: expected KEY=VALUE, got \"a\""},
       {{"--require-add-ons", "ingress"}, "--require-add-ons works only with --kubeconfig"},
       {{"--kubeconfig", "f", "--require-add-ons", "dns"},

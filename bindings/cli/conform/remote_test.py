@@ -242,6 +242,12 @@ class Stranger(Conform):
         self.api.call(accounts, {"metadata": {"name": account}})
         return self.api.call(f"{accounts}/{account}/token", {"spec": {}})["status"]["token"]
 
+    def test_faults_need_agents(self) -> None:
+        for flag in ("--allow-disruptive", "--dry-run"):
+            code, out, error = self.conform("--kubeconfig", self.cluster.kubeconfig, "--faults", flag)
+            self.assertEqual((3, ""), (code, out), error)
+            self.assertIn("--faults: the cluster's nodes have no agents", error)
+
     def test_a_login_program_gives_a_certificate_or_a_token(self):
         log = os.path.join(self.folder, "log")
         status = {"clientCertificateData": self.api.data("client-certificate").decode(),
