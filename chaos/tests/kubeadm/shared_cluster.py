@@ -6,7 +6,7 @@ import os
 import shutil
 import subprocess
 import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -102,7 +102,8 @@ def existing_cluster(directory: Path, program: Path) -> Iterator[Cluster]:
 
 
 @contextlib.contextmanager
-def new_cluster(program: Path, version: str) -> Iterator[Cluster]:
+def new_cluster(program: Path, version: str, settings: Mapping[str, str] = SETTINGS,
+                workers: int = 2) -> Iterator[Cluster]:
     """Starts a cluster with agents, and with the images busybox and kubeproof/testpod."""
     with tempfile.TemporaryDirectory(prefix="kubeproof-kubeadm-") as scratch:
         cluster = Cluster(Path(scratch, f"chaos{os.getpid()}"), program, Path(scratch))
@@ -110,8 +111,9 @@ def new_cluster(program: Path, version: str) -> Iterator[Cluster]:
         output_of("micromamba", "create", "--quiet", "--yes", "--prefix", release, "--channel", "conda-forge",
                   f"kubernetes-server={version}", f"kubernetes-client={version}", "coredns")
         try:
-            output_of("env", *map("=".join, SETTINGS.items()), FIXTURE / "cluster", "up", cluster.directory,
-                      release / "bin", str(shutil.which("etcd")), release / "bin/coredns", timeout_s=1200)
+            output_of("env", *map("=".join, settings.items()), FIXTURE / "cluster", "up", cluster.directory,
+                      release / "bin", str(shutil.which("etcd")), release / "bin/coredns", str(workers),
+                      timeout_s=1200)
             cluster.load_test_image()
             cluster.install_agents()
             yield cluster
