@@ -9,6 +9,7 @@
 #include "bindings/cli/conclusion.h"
 #include "bindings/cli/dry_run.h"
 #include "bindings/cli/hunt/hunt_kubernetes_flags.h"
+#include "bindings/cli/hunt/hunt_models.h"
 #include "bindings/cli/hunt/search_command.h"
 #include "chaos/hunt/kubernetes/scenario.h"
 #include "chaos/hunt/kubernetes/search.h"
@@ -26,7 +27,7 @@ constexpr char kUsualHuntDirectory[] = "runs/hunt-kubernetes";
 constexpr Duration kProgressPeriod = 30s;
 
 int ListKnown() {
-  std::printf("Scenarios: %s\n\nKnown findings:\n", Join(hunt::ScenarioNames(), ", ").c_str());
+  std::printf("Scenarios: %s, %s\n\nKnown findings:\n", Join(hunt::ScenarioNames(), ", ").c_str(), kAllModels);
   for (const hunt::Reproducer& known : hunt::KnownFindings()) {
     std::printf("  %-44s %s\n", known.name.c_str(),
                 known.upstream.empty() ? "no upstream report is known" : known.upstream.c_str());
@@ -173,6 +174,11 @@ Result<hunt::Checkpoint> LoadCheckpoint(const SearchFlags& wanted) {
   return ReadCheckpoint(wanted.out, wanted);
 }
 
+Status SaveCheckpoint(const SearchFlags& wanted, hunt::Checkpoint checkpoint, const search::Campaign& campaign) {
+  checkpoint.settings = SettingsOf(wanted);
+  return campaign.directory().Save("checkpoint.json", hunt::ToJson(checkpoint));
+}
+
 std::string SummaryOf(const hunt::Progress& progress) {
   return std::to_string(progress.findings) + (progress.findings == 1 ? " finding in " : " findings in ") +
          std::to_string(progress.trials) + " trials; " + std::to_string(progress.faults) + " of " +
@@ -182,7 +188,8 @@ std::string SummaryOf(const hunt::Progress& progress) {
 }
 
 void AddEvidence(const SearchFlags& wanted, const hunt::Progress& progress, search::Campaign& campaign) {
-  campaign.Count({.tried = progress.trials, .effective = progress.trials - progress.lost});
+  const int64_t trials = int64_t{progress.trials} + progress.model_trials;
+  campaign.Count({.tried = trials, .effective = trials - progress.lost});
   reports::Claim& claim = campaign.claim();
   // A checkpoint of an earlier release, or of a spread hunt, counts its findings but does not describe them.
   if (const int64_t earlier = progress.findings - std::ssize(campaign.ledger().findings); earlier > 0) {
@@ -198,10 +205,17 @@ void AddEvidence(const SearchFlags& wanted, const hunt::Progress& progress, sear
   if (!wanted.upgrade_to.empty()) needs("rounds had an upgrade", progress.upgrades);
   if (!wanted.focus.empty() && !progress.idle.empty()) {
     const std::string idle = "this run had no trial on which a controller acted for " + Join(progress.idle, ", ");
-    const bool showed_nothing = progress.idle.size() == wanted.focus.size() && wanted.seeds == 0 && !wanted.resume;
+    const bool showed_nothing =
+        progress.idle.size() == ScenariosOf(wanted).size() && wanted.seeds == 0 && !wanted.resume;
     showed_nothing ? claim.Doubt(idle) : claim.Limit(idle);
   }
-  if (progress.faults == 0)
+  const int64_t models = std::ssize(ModelsOf(wanted));
+  if (models > 0 && progress.model_trials == 0) claim.Limit("no trial of a model had a verdict");
+  if (progress.model_tests < models) {
+    claim.Limit(std::to_string(models - progress.model_tests) + " of " + std::to_string(models) +
+                " models were not reached (continue with --resume)");
+  }
+  if (progress.faults == 0 && progress.faulted_models == 0)
     claim.Limit(wanted.no_faults ? "--no-faults left out the faults" : "no fault had an effect");
   if (progress.planned > 0) {
     claim.Limit("the sweep has " + std::to_string(progress.planned) + " trials left (continue with --resume)");
@@ -222,7 +236,7 @@ search::Terms SearchTerms() {
 Status SearchArena(const SearchFlags& wanted, const Arenas& arenas, const hunt::Checkpoint& start,
                    search::Campaign& campaign, hunt::Progress& progress) {
   hunt::SearchOptions options{
-      arenas.tested.front(), wanted.focus,     !wanted.no_faults, arenas.peer, wanted.seeds > 0, {}, start,
+      arenas.tested.front(), ScenariosOf(wanted), !wanted.no_faults, arenas.peer, wanted.seeds > 0, {}, start,
       wanted.rounds == 0,    wanted.skip_known};
   for (const hunt::Reproducer& known : hunt::KnownFindings()) {
     if (!wanted.skip_known || known.only_under_fault) continue;
@@ -244,10 +258,7 @@ Status SearchArena(const SearchFlags& wanted, const Arenas& arenas, const hunt::
     std::fprintf(stderr, "%s: examining %s\n", HumanDuration(budget.Elapsed()).c_str(), symptom.signature.c_str());
   };
   const auto on_finding = [&](const auto& finding) { return ReportFinding(wanted, options.arena, finding, campaign); };
-  const auto on_checkpoint = [&](hunt::Checkpoint checkpoint) {
-    checkpoint.settings = SettingsOf(wanted);
-    return campaign.directory().Save("checkpoint.json", hunt::ToJson(checkpoint));
-  };
+  const auto on_checkpoint = [&](hunt::Checkpoint now) { return SaveCheckpoint(wanted, std::move(now), campaign); };
   const auto on_coverage = [&](const hunt::Coverage& coverage) {
     return campaign.directory().Save("coverage.md", coverage.ToMarkdown());
   };
@@ -278,8 +289,16 @@ int SearchForBugs(SearchFlags wanted, reports::RunRecord run) {
   begin.resume = wanted.resume && ledger.ok() && std::ssize(ledger->findings) <= start->progress.findings;
   Result<search::Campaign> campaign = BeginSearch(begin);
   if (!campaign.ok()) return Complain(kHuntKubernetes, campaign.status().message(), kUsage);
-  hunt::Progress progress = start->progress;
-  const Status status = arenas.ok() ? SearchArena(wanted, *arenas, *start, *campaign, progress) : arenas.status();
+  hunt::Checkpoint state = *start;
+  Status status = arenas.status();
+  if (status.ok() && !ModelsOf(wanted).empty()) {
+    status = HuntModels(wanted, state, *campaign, [&] { return SaveCheckpoint(wanted, state, *campaign); });
+    std::printf("models: %d trials in %d tests, %d of which met a fault\n", state.progress.model_trials,
+                state.progress.model_tests, state.progress.faulted_models);
+    std::fflush(stdout);
+  }
+  hunt::Progress progress = state.progress;
+  if (status.ok() && HasScenarios(wanted)) status = SearchArena(wanted, *arenas, state, *campaign, progress);
   if (progress.trials > 0) std::printf("%s: %s\n", progress.server.c_str(), SummaryOf(progress).c_str());
   AddEvidence(wanted, progress, *campaign);
   run.server = progress.server;
@@ -291,9 +310,11 @@ int ShowHunt(const SearchFlags& wanted) {
                                                       : "Kubernetes " + Join(wanted.releases, ", ");
   if (wanted.replay.empty()) {
     const std::string length = wanted.rounds > 0 ? std::to_string(wanted.rounds) + " rounds" : wanted.duration;
+    std::vector<std::string> names = wanted.focus.empty() ? hunt::ScenarioNames() : wanted.focus;
+    if (wanted.focus.empty() && !ModelsOf(wanted).empty()) names.emplace_back(kAllModels);
     return PrintDryRun("search " + subject + " for " + length + (wanted.no_faults ? " without" : " with") +
                            " faults, in these scenarios",
-                       wanted.focus.empty() ? hunt::ScenarioNames() : wanted.focus);
+                       names);
   }
   const Result<std::vector<hunt::Reproducer>> findings = LoadFindings(wanted.replay);
   if (!findings.ok()) return Complain(kHuntKubernetes, "--replay: " + findings.status().message(), kUsage);

@@ -7,6 +7,7 @@
 #include <cstdio>
 
 #include "chaos/hunt/kubernetes/scenario.h"
+#include "conformance/catalogue.h"
 #include "fixtures/injection/network/network_namespace.h"
 #include "fixtures/options/flags.h"
 #include "fixtures/options/stock_release.h"
@@ -19,6 +20,16 @@ namespace {
 
 Status WrongSearch(const std::string& message) { return {Code::kInvalidArgument, message}; }
 
+bool NamesModels(const std::string& name) {
+  return name == kAllModels ||
+         (name.starts_with("properties/") && conformance::BuiltinCatalogue().entries.contains(name));
+}
+
+bool SupportsModels(const SearchFlags& wanted) {
+  return wanted.seeds == 0 && wanted.upgrade_to.empty() && wanted.compare_with.empty() && !wanted.real_containers &&
+         (wanted.etcd.empty() || !wanted.releases.empty());
+}
+
 // Also chooses the backend.
 Status CheckCombination(SearchFlags& wanted) {
   const bool needs_processes = !wanted.releases.empty() || !wanted.etcd.empty() || wanted.real_containers;
@@ -29,6 +40,9 @@ Status CheckCombination(SearchFlags& wanted) {
       {wanted.releases.size() > 1 && !replays, "only --replay takes several releases"},
       {wanted.real_containers && std::ranges::count(wanted.focus, hunt::kDerived) > 0,
        "--only derived cannot be used with --real-containers"},
+      {std::ranges::any_of(wanted.focus, NamesModels) && !SupportsModels(wanted),
+       "models cannot be used with --seeds, --upgrade-to, --compare-with, --real-containers, or --etcd without "
+       "--kubernetes"},
       {wanted.resume && replays, "--resume cannot be used with --replay"},
       {!wanted.patience.empty() && !replays, "--patience needs --replay"},
       {wanted.seeds > 0 && wanted.backend != "sim", "--seeds needs --backend sim"},
@@ -139,10 +153,27 @@ Status ReadSearchFlags(int argc, char** argv, SearchFlags& wanted) {
   if (wanted.rounds < 0) return WrongSearch("--rounds must not be negative");
   const std::vector<std::string> names = hunt::ScenarioNames();
   for (const std::string& name : wanted.focus) {
-    if (std::ranges::count(names, name) > 0) continue;
-    return WrongSearch("--only: unknown scenario " + Quote(name) + "; expected one of " + Join(names, ", "));
+    if (std::ranges::count(names, name) > 0 || NamesModels(name)) continue;
+    return WrongSearch("--only: unknown scenario " + Quote(name) + "; expected one of " + Join(names, ", ") + ", " +
+                       kAllModels + ", or the ID of a model");
   }
   return CheckModes(wanted, flags);
+}
+
+std::vector<std::string> ModelsOf(const SearchFlags& wanted) {
+  const bool has_all = wanted.focus.empty() ? wanted.rounds == 0 && SupportsModels(wanted)
+                                            : std::ranges::count(wanted.focus, kAllModels) > 0;
+  std::vector<std::string> ids;
+  for (const auto& [id, entry] : conformance::BuiltinCatalogue().entries) {
+    if (entry.area() == "properties" && (has_all || std::ranges::count(wanted.focus, id) > 0)) ids.push_back(id);
+  }
+  return ids;
+}
+
+std::vector<std::string> ScenariosOf(const SearchFlags& wanted) {
+  std::vector<std::string> scenarios = wanted.focus;
+  std::erase_if(scenarios, NamesModels);
+  return scenarios;
 }
 
 std::string ClusterFlagsOf(const SearchFlags& wanted) {

@@ -35,6 +35,15 @@ struct SearchFlags {
 
 Status ReadSearchFlags(int argc, char** argv, SearchFlags& wanted);
 
+// The name by which --only selects all models. It also takes the ID of one.
+inline constexpr char kAllModels[] = "models";
+// The IDs of the models that the search runs. A hunt without --only has all, unless it is limited by rounds or has
+// a flag that models do not support.
+std::vector<std::string> ModelsOf(const SearchFlags& wanted);
+// The scenarios among the values of --only.
+std::vector<std::string> ScenariosOf(const SearchFlags& wanted);
+inline bool HasScenarios(const SearchFlags& wanted) { return wanted.focus.empty() || !ScenariosOf(wanted).empty(); }
+
 // The flags that choose the clusters, except for the store, as words of a shell that each begin with a space.
 std::string ClusterFlagsOf(const SearchFlags& wanted);
 

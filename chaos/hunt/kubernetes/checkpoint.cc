@@ -21,6 +21,9 @@ constexpr std::pair<const char*, int Progress::*> kOptionalCounters[] = {{"lost"
                                                                          {"upgrades", &Progress::upgrades},
                                                                          {"faulted", &Progress::faulted},
                                                                          {"derived", &Progress::derived}};
+constexpr std::pair<const char*, int Progress::*> kModelCounters[] = {{"modelTests", &Progress::model_tests},
+                                                                      {"modelTrials", &Progress::model_trials},
+                                                                      {"faultedModels", &Progress::faulted_models}};
 constexpr std::pair<const char*, std::set<std::string> Checkpoint::*> kTextSets[] = {{"found", &Checkpoint::found},
                                                                                      {"avoided", &Checkpoint::avoided},
                                                                                      {"states", &Checkpoint::states},
@@ -38,6 +41,7 @@ std::string ToJson(const Checkpoint& checkpoint) {
   Value value = api::Obj({{"version", kCheckpointVersion}, {"options", checkpoint.settings}});
   for (const auto& [key, counter] : kCounters) value = value.With(key, checkpoint.progress.*counter);
   for (const auto& [key, counter] : kOptionalCounters) value = value.With(key, checkpoint.progress.*counter);
+  for (const auto& [key, counter] : kModelCounters) value = value.With(key, checkpoint.progress.*counter);
   for (const auto& [key, texts] : kTextSets) {
     value = value.With(key, Value::Array({(checkpoint.*texts).begin(), (checkpoint.*texts).end()}));
   }
@@ -63,6 +67,11 @@ Result<Checkpoint> ParseCheckpoint(std::string_view json) {
   for (const auto& [key, counter] : kOptionalCounters) {
     const int64_t count = (*value)[key].AsInt(0);
     if (count < 0 || count > checkpoint.progress.trials) return WrongPart(key, "expected a count");
+    checkpoint.progress.*counter = static_cast<int>(count);
+  }
+  for (const auto& [key, counter] : kModelCounters) {
+    const int64_t count = (*value)[key].AsInt(0);
+    if (count < 0 || count > std::numeric_limits<int>::max() / 2) return WrongPart(key, "expected a count");
     checkpoint.progress.*counter = static_cast<int>(count);
   }
   for (const auto& [key, texts] : kTextSets) {

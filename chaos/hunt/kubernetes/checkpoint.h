@@ -25,6 +25,10 @@ struct Progress {
   int upgrades = 0;  // rounds with an upgrade
   int faulted = 0;   // trials that changed what an effective fault concerned, while it lasted
   int derived = 0;   // rounds of derived trials
+  // The models run with one seed after another, so `model_tests` is also the position in that sequence.
+  int model_tests = 0;
+  int model_trials = 0;    // that had a verdict
+  int faulted_models = 0;  // tests that met a fault
   // The scenarios about which this run has shown nothing, see evidence.h. They are not saved.
   std::vector<std::string> idle = {};
   int unexamined = 0;  // suspicions for which this run had no time
@@ -33,7 +37,7 @@ struct Progress {
 struct Checkpoint {
   std::string settings;  // the server and the flags that decide which trials there are
   Progress progress;
-  std::set<std::string> found;  // groups of symptoms
+  std::set<std::string> found;  // groups of symptoms, and IDs of models
   // Of the generator.
   std::set<std::string> avoided;
   std::set<std::string> states;
