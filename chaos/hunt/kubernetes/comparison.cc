@@ -4,7 +4,6 @@
 #include <optional>
 
 #include "chaos/hunt/kubernetes/played_servers.h"
-#include "chaos/hunt/kubernetes/related.h"
 #include "chaos/hunt/kubernetes/scenario.h"
 #include "chaos/hunt/kubernetes/states.h"
 #include "properties/requests/difference.h"
@@ -286,20 +285,6 @@ Facts FactsOf(const Observation& seen) {
   return facts;
 }
 
-chaos::operators::State ObjectsOf(const Observation& seen, const std::string& ns) {
-  chaos::operators::State state;
-  for (const auto& [uid, object] : seen.objects) {
-    const std::string kind = object["kind"].str();
-    const bool is_derived = kind.starts_with("Endpoint") || kind == "Pod" || kind == "VolumeAttachment" ||
-                            kind.starts_with("PersistentVolume");
-    const Value& labels = object["metadata"]["labels"];
-    const bool is_own = labels == api::Obj({{"app", "web"}}) && object["metadata"]["name"].AsString().size() < 8;
-    if (is_own && !is_derived)
-      chaos::operators::AddTo(state, ResourceOfKind(kind), /*custom=*/false, Replaced(object, ns, kOwnNamespace));
-  }
-  return state;
-}
-
 bool IsComparable(const Trial& trial) {
   if (trial.OnlyAsks() || trial.conditions.pace == Pace::kClock) return trial.conditions.fault.empty();
   for (const Subject& subject : trial.objects) {
@@ -308,7 +293,7 @@ bool IsComparable(const Trial& trial) {
     // A controller manager that starts deletes the Endpoints that have no Service.
     if (kind == "Endpoints" && !trial.conditions.fault.empty()) return false;
     // A round does not wait for the deletion of a namespace.
-    if (kind == "Namespace" && !(trial.relation.empty() && trial.conditions.fault.empty())) return false;
+    if (kind == "Namespace" && !trial.conditions.fault.empty()) return false;
     if (HasRacingTimer(subject.Edited(), trial.conditions.pause)) return false;
   }
   const auto races = [&trial](const Step& step) {
@@ -353,54 +338,6 @@ Symptoms FindDifferences(const Trial& trial, const Facts& facts, const Facts& ba
   if (add(CompareTopics(facts.creations, baseline.creations, is_backing_off))) return symptoms;
   if (trial.conditions.Restarts()) add(CompareTopics(facts.outages, baseline.outages, is_backing_off));
   return symptoms;
-}
-
-Symptoms FindDifferencesFromTwin(const Trial& trial, const Facts& facts, const Facts& twin) {
-  const auto symptom = [&](const Difference& difference) {
-    return Symptoms{
-        difference.AsSymptom("related/" + trial.relation + " " + difference.topic, TwinPhrase(trial.relation))};
-  };
-  const bool is_direct = trial.relation == "history";
-  for (const auto& [step, reply] : facts.replies) {
-    const auto other = twin.replies.find(step);
-    const bool is_refused = reply.status >= 400;
-    if (is_direct && (is_refused || (other != twin.replies.end() && other->second.status >= 400))) return {};
-    if (other == twin.replies.end() || is_refused == (other->second.status >= 400) ||
-        reply.request.starts_with("DELETE"))
-      continue;
-    // Whether an object exists, and what admission knows, can depend on time.
-    const bool is_about_validity = std::max(reply.status, other->second.status) == 422;
-    return is_about_validity ? symptom(*CompareStatusCodes(reply, other->second)) : Symptoms();
-  }
-  if (facts.is_unfinished || twin.is_unfinished) return {};
-  const bool is_backing_off = facts.is_backing_off || twin.is_backing_off;
-  Facts::Topics actual = facts.end_state;
-  Facts::Topics expected = twin.end_state;
-  if (is_direct) {
-    // A rollout that waits for a pod keeps the old ones, and each rollout leaves a revision behind.
-    const auto has_unready = [](Facts::Topics& topics) {
-      return std::ranges::any_of(topics["Pod readiness"],
-                                 [](const auto& each) { return each.second.contains("false"); });
-    };
-    if (has_unready(actual) || has_unready(expected)) return {};
-    const auto is_of_past = [](const auto& each) {
-      return !each.first.starts_with("Deployment") && !each.first.starts_with("StatefulSet") &&
-             !each.first.starts_with("DaemonSet");
-    };
-    std::erase_if(actual, is_of_past);
-    std::erase_if(expected, is_of_past);
-  }
-  if (const auto difference = CompareTopics(actual, expected, is_backing_off)) return symptom(*difference);
-  if (is_direct) return {};
-  if (const auto difference = CompareTopics(facts.creations, twin.creations, is_backing_off))
-    return symptom(*difference);
-  const reports::Findings fields = chaos::operators::Differences(twin.objects, facts.objects, {});
-  if (fields.empty()) return {};
-  const reports::Finding& first = fields.front();
-  return {{.signature =
-               "related/" + trial.relation + " fields of " + std::string(chaos::operators::ResourceOfKey(first.object)),
-           .sentence = "An object is another one than " + TwinPhrase(trial.relation) + ": " + reports::Sentence(first),
-           .values = reports::Identity(first) + " " + first.actual + " " + first.expected}};
 }
 
 }  // namespace kp::hunt

@@ -9,7 +9,6 @@
 #include "chaos/hunt/kubernetes/observation.h"
 #include "chaos/hunt/kubernetes/symptom.h"
 #include "chaos/hunt/kubernetes/trial.h"
-#include "chaos/hunt/operators/oracles/state.h"
 
 namespace kp::hunt {
 
@@ -44,19 +43,15 @@ struct Facts {
 
   std::map<size_t, Reply> replies;  // by step
   Topics end_state;
-  Topics creations;                 // of pods
-  Topics outages;                   // pods that became unready since the last step
-  std::vector<api::Value> states;   // see states.h; only for the comparison with another server
-  chaos::operators::State objects;  // only for the comparison with a twin
-  bool is_backing_off = false;      // a controller waits before it replaces a pod
-  bool is_unfinished = false;       // the oracle `converges` objects to the state
+  Topics creations;                // of pods
+  Topics outages;                  // pods that became unready since the last step
+  std::vector<api::Value> states;  // see states.h; only for the comparison with another server
+  bool is_backing_off = false;     // a controller waits before it replaces a pod
+  bool is_unfinished = false;      // the oracle `converges` objects to the state
 };
 
 // Leaves the replies empty.
 Facts FactsOf(const Observation& seen);
-
-// The objects that no controller has made, in the form in which `hunt operator` compares them.
-chaos::operators::State ObjectsOf(const Observation& seen, const std::string& ns);
 
 // Whether the outcome depends neither on the clock, nor on the order of the steps and a controller's delayed work.
 bool IsComparable(const Trial& trial);
@@ -65,8 +60,5 @@ bool IsComparable(const Trial& trial);
 // without the trial's fault, or, if it has none, from the server named `other_server`.
 Symptoms FindDifferences(const Trial& trial, const Facts& facts, const Facts& baseline,
                          const std::string& other_server);
-
-// The same for a trial and its twin.
-Symptoms FindDifferencesFromTwin(const Trial& trial, const Facts& facts, const Facts& twin);
 
 }  // namespace kp::hunt

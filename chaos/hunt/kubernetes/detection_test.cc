@@ -49,11 +49,6 @@ TEST(Detection, ARestartShowsWorkThatAControllerHasOverlooked) {
                   "resync: true, steps: [{verb: create}, {verb: disturb, body: Deleted}]");
 }
 
-TEST(Detection, ATwinShowsAVerbThatDoesSomethingElse) {
-  ExpectDetection("apiserver-keeps-collections", "related/verb ConfigMap count", kConfigMap,
-                  "relation: verb, pause: 1200ms, steps: [{verb: create}, {verb: delete}]");
-}
-
 TEST(Detection, ATeardownShowsANamespaceThatIsNeverEmptied) {
   ExpectDetection("namespace-is-never-swept", "converges/Namespace deletion",
                   kConfigMap + std::string(", ") + kNamespace,
@@ -78,37 +73,7 @@ std::string Workload(const std::string& kind, const std::string& spec, const std
          "nodeSelector: {hunt: hunt-namespace}, containers: [{name: main, image: main}]}}}}}";
 }
 
-TEST(Detection, APodMustNotGetANodeThatExcludesIt) {
-  const auto after = [](const std::string& patch) {
-    return "pause: 1200ms, steps: [{verb: patch-node, body: " + patch + "}, {verb: create}]";
-  };
-  const std::string set = Workload("ReplicaSet", "replicas: 1");
-  ExpectDetection("scheduler-ignores-taints", "invariant/taint", set,
-                  after("{spec: {taints: [{key: a, effect: NoSchedule}]}}"));
-  ExpectDetection("scheduler-ignores-node-selector", "invariant/node selector",
-                  Workload("ReplicaSet", "replicas: 1", R"(affinity: {nodeAffinity: {
-                      requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [
-                      {key: disk, operator: Exists}]}]}}}, )"),
-                  "steps: [{verb: create}]");
-}
-
 constexpr char kZone[] = "topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {app: web}}";
-
-TEST(Detection, PodsMustKeepTheirSpread) {
-  const auto spread = [](const std::string& more) {
-    return "topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule, " + (kZone + more) + "}], ";
-  };
-  const std::string east = R"(affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {
-      nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [east]}]}]}}}, )";
-  for (const std::string& pod : {spread(""), spread(", matchLabelKeys: [pod-template-hash]"),
-                                 spread(", nodeTaintsPolicy: Honor"), spread(", nodeAffinityPolicy: Ignore") + east}) {
-    SCOPED_TRACE(pod);
-    ExpectDetection("scheduler-ignores-spread-constraints", "invariant/topology spread",
-                    Workload("Deployment", "replicas: 12", pod), "nodes: 3, steps: [{verb: create}]");
-  }
-  ExpectDetection("scheduler-ignores-spread-constraints", "invariant/topology key",
-                  Workload("Deployment", "replicas: 1", spread("")), "steps: [{verb: create}]");
-}
 
 TEST(Detection, PodsMustAvoidEachOthersZones) {
   for (const std::string namespaces : {"", ", namespaceSelector: {}", ", namespaces: [hunt-namespace]"}) {
@@ -118,56 +83,6 @@ TEST(Detection, PodsMustAvoidEachOthersZones) {
                     Workload("StatefulSet", "replicas: 1") + ", " + Workload("ReplicaSet", "replicas: 3", pod),
                     "nodes: 3, steps: [{verb: create}, {verb: create, target: 1}]");
   }
-}
-
-TEST(Detection, PodsMustJoinThoseThatTheirAffinitySelects) {
-  const auto affinity = [](const std::string& key, const std::string& app) {
-    return "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: " + key +
-           ", labelSelector: {matchLabels: {app: " + app + "}}}]}}, ";
-  };
-  const std::string database = R"({manifest: {apiVersion: v1, kind: Pod, metadata: {name: db, labels: {app: db}},
-      spec: {nodeName: hunt-namespace-node2, containers: [{name: main, image: main}]}}})";
-  for (const std::string& pod : {affinity("kubernetes.io/hostname", "web"), affinity("kubernetes.io/hostname", "db"),
-                                 affinity("topology.kubernetes.io/zone", "db"), affinity("rack", "web")}) {
-    SCOPED_TRACE(pod);
-    ExpectDetection("scheduler-ignores-pod-affinity", "invariant/pod affinity",
-                    database + ", " + Workload("ReplicaSet", "replicas: 6", pod),
-                    "nodes: 3, nodeCapacity: 4, steps: [{verb: create}, {verb: create, target: 1}]");
-  }
-  for (const std::string steps :
-       {"{verb: create, target: 1}, {verb: create}", "{verb: create}, {verb: delete}, {verb: create, target: 1}"}) {
-    SCOPED_TRACE(steps);
-    ExpectDetection("scheduler-ignores-pod-affinity", "invariant/pod affinity",
-                    database + ", " + Workload("ReplicaSet", "replicas: 3", affinity("hunt", "db")),
-                    "nodes: 3, pause: 2s, steps: [" + steps + "]");
-  }
-}
-
-TEST(Detection, APodMustRunWhereItsVolumeIs) {
-  const std::string storage = R"(
-      {manifest: {apiVersion: v1, kind: PersistentVolume, metadata: {name: hunt-namespace, labels: {hunt: hunt-namespace}},
-        spec: {accessModes: [ReadWriteMany], capacity: {storage: 1Gi}, local: {path: /data}, nodeAffinity: {required: {
-          nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [west]}]}]}}}}},
-      {manifest: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},
-        spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}, volumeName: hunt-namespace}}}, )";
-  ExpectDetection("scheduler-ignores-where-volumes-are", "invariant/volume affinity",
-                  storage + Workload("ReplicaSet", "replicas: 4",
-                                     "volumes: [{name: a, persistentVolumeClaim: {claimName: data}}], "),
-                  "nodes: 3, steps: [{verb: create}, {verb: create, target: 1}, {verb: create, target: 2}]");
-}
-
-TEST(Detection, APodThatMayNotPreemptHasNoVictims) {
-  const auto objects = [](const std::string& policy) {
-    return R"({manifest: {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, value: 100,
-        metadata: {name: hunt-namespace, labels: {hunt: hunt-namespace}}, preemptionPolicy: )" +
-           policy + "}}, " + Workload("StatefulSet", "replicas: 1") + ", " +
-           Workload("ReplicaSet", "replicas: 1", "priorityClassName: hunt-namespace, ");
-  };
-  const std::string rest =
-      "nodeCapacity: 1, steps: [{verb: create}, {verb: create, target: 1}, {verb: create, target: 2}]";
-  ExpectDetection("scheduler-preempts-for-everybody", "invariant/preemption", objects("Never"), rest);
-  EXPECT_EQ(SignaturesUnder("", "{objects: [" + objects("PreemptLowerPriority") + "], " + rest + "}"),
-            std::vector<std::string>());
 }
 
 TEST(Detection, ARolloutMustKeepTheSurgeOfItsCurrentSize) {
@@ -230,15 +145,6 @@ TEST(Detection, ADeviceWithoutAnAmountCanBeWrittenBack) {
       pool: {name: a, resourceSliceCount: 1}, devices: [{name: a, capacity: {memory: {}}}]}}}],
       steps: [{verb: create}, {verb: write-back}]})"),
             std::vector<std::string>());
-}
-
-TEST(Detection, AListInPagesMustBeThatOfItsRevision) {
-  std::string second = kConfigMap;
-  ReplaceIn(second, "name: web", "name: web-b");
-  ExpectDetection(
-      "apiserver-pages-drift", "related/list in pages", kConfigMap + (", " + second),
-      "steps: [{verb: create}, {verb: create, target: 1}, {verb: list, races: true}, {verb: wait, races: true}, "
-      "{verb: write-back, races: true}, {verb: patch, target: 1, body: {data: {a: b}}}]");
 }
 
 }  // namespace

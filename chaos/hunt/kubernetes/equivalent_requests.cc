@@ -1,81 +1,23 @@
 #include "chaos/hunt/kubernetes/equivalent_requests.h"
 
-#include <memory>
-#include <set>
-
 #include "chaos/hunt/kubernetes/observation.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/base/strings.h"
 
 namespace kp::hunt {
-namespace {
 
 using api::Obj;
 using api::Value;
-using Versions = std::multiset<std::string>;  // "NAME@VERSION"
 
-Versions VersionsIn(const Value& list, const std::function<bool(const Value& metadata)>& is_selected = nullptr) {
-  Versions versions;
-  for (const Value& item : list[list.Has("rows") ? "rows" : "items"].items()) {
-    const Value& metadata = (list.Has("rows") ? item["object"] : item)["metadata"];
-    if (!is_selected || is_selected(metadata))
-      versions.insert(metadata["name"].str() + "@" + metadata["resourceVersion"].str());
-  }
-  return versions;
-}
-
-struct Reading {
-  std::string how;
-  std::string query;
-  Versions expected;
-  std::string accept = "application/json";
-  Versions got = {};
-};
-
-void ReadPages(const Examination& examination, const std::string& kind, const std::string& collection,
-               const std::string& position, Reading reading) {
-  const Request request{
-      .method = "GET", .target = collection + "?" + position + reading.query, .accept = reading.accept};
-  examination.send(request, [=](const Response& page) mutable {
-    if (!page.ok()) return;
-    reading.got.merge(VersionsIn(page.body));
-    const std::string token = page.body["metadata"]["continue"].str();
-    if (!token.empty() && reading.got.size() <= reading.expected.size())
-      return ReadPages(examination, kind, collection, "continue=" + token, reading);
-    examination.on_judged("related/list " + reading.how);
-    if (reading.got == reading.expected) return;
-    const auto listed = [](const Versions& all) { return "[" + Join({all.begin(), all.end()}, ", ") + "]"; };
-    examination.report({"related/list " + reading.how,
-                        "A list of the kind " + kind + " " + reading.how + " has " + listed(reading.got) +
-                            ", but the plain list of the same revision has " + listed(reading.expected) + "."});
-  });
-}
-
-}  // namespace
-
-void CompareLists(const Examination& examination, const std::string& collection, const Value& object,
-                  const std::string& selector) {
+void CheckList(const Examination& examination, const std::string& collection, const Value& object,
+               const std::string& selector) {
   const std::string kind = object["kind"].str();
-  const std::string own = "&labelSelector=" + selector;
-  examination.send({"GET", collection + "?" + own.substr(1)}, [=](const Response& list) {
+  examination.send({"GET", collection + "?labelSelector=" + selector}, [=](const Response& list) {
     if (!list.ok()) return;
     examination.on_judged("response/list of " + kind);
     if (!list.body["items"].is_array())
-      return examination.report({"response/list of " + kind, "A list of the kind " + kind + " has no field items."});
-    const Versions all = VersionsIn(list.body);
-    const Value& name = object["metadata"]["name"];
-    const std::vector<Reading> readings = {
-        {"in pages", own + "&limit=1", all},
-        {"by label", own + (selector.empty() ? "" : ",") + "app=web&limit=2",
-         VersionsIn(list.body, [](const Value& metadata) { return metadata["labels"]["app"] == Value("web"); })},
-        {"by name", own + "&fieldSelector=metadata.name=" + name.str(),
-         VersionsIn(list.body, [&name](const Value& metadata) { return metadata["name"] == name; })},
-        {"as a table", own, all, "application/json;as=Table;g=meta.k8s.io;v=v1"},
-        {"as metadata", own, all, "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"}};
-    const std::string revision =
-        "resourceVersionMatch=Exact&resourceVersion=" + list.body["metadata"]["resourceVersion"].str();
-    for (const Reading& reading : readings) ReadPages(examination, kind, collection, revision, reading);
+      examination.report({"response/list of " + kind, "A list of the kind " + kind + " has no field items."});
   });
 }
 

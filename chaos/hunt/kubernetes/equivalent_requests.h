@@ -16,10 +16,9 @@ struct Examination {
   std::function<void(const std::string&)> on_judged;
 };
 
-// Lists a collection, and then reads the same revision in pages, by label, by the name of `object`, as a table and as
-// metadata. All of these requests have the label selector `selector`, which may be empty.
-void CompareLists(const Examination& examination, const std::string& collection, const api::Value& object,
-                  const std::string& selector);
+// Lists the collection of `object` with the label selector `selector`, which may be empty.
+void CheckList(const Examination& examination, const std::string& collection, const api::Value& object,
+               const std::string& selector);
 
 // Reads the object at `path`, and sends dry runs that change nothing: a PUT of what was read, an empty patch of each
 // type, and PUTs without the part that the object or its subresource status ignores.

@@ -32,25 +32,14 @@ features:
     - {spec: {priorityClassName: system-node-critical, containers: [{<<: *main, resources: *big}]}}
     - {spec: {nodeSelector: {topology.kubernetes.io/zone: east}}}
     - {spec: {nodeSelector: {example.test/disk: fast}}}
-    - {spec: {affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [*west, *fast]}}}}}
-    - spec:
-        affinity:
-          nodeAffinity:
-            requiredDuringSchedulingIgnoredDuringExecution:
-              nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: NotIn, values: [hunt-namespace]}]}]
     - spec:
         affinity:
           nodeAffinity:
             preferredDuringSchedulingIgnoredDuringExecution: [{weight: 60, preference: *west}, {weight: 50, preference: *fast}]
-    - {spec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*host]}}}}
-    - {spec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*zone]}}}}
     - {spec: {affinity: {podAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: *host}]}}}}
     - {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*host]}}}}
     - {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*zone]}}}}
     - {spec: {affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: *zone}]}}}}
-    - {spec: {topologySpreadConstraints: [{<<: *zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]}}
-    - {spec: {topologySpreadConstraints: [{<<: *zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, minDomains: 3}]}}
-    - {spec: {topologySpreadConstraints: [{<<: *host, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor}]}}
     - {spec: {topologySpreadConstraints: [{<<: *zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}]}}
     - {spec: {tolerations: [{<<: *taint, operator: Exists}]}}
     - {spec: {tolerations: [{<<: *taint, effect: NoExecute, tolerationSeconds: 2}]}}

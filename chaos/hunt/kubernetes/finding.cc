@@ -5,7 +5,6 @@
 
 #include "chaos/hunt/kubernetes/played_servers.h"
 #include "chaos/hunt/kubernetes/real_node.h"
-#include "chaos/hunt/kubernetes/related.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
@@ -89,7 +88,6 @@ std::string AsScript(const Trial& trial) {
               " nodes with that label: NODE and NODE1 in one zone, and the others in a second one.\n";
   }
   if (trial.slow_kubelets) script += "# The kubelets start and end pods only where this script says so.\n";
-  if (!trial.relation.empty()) script += "# The outcome is another one " + TwinPhrase(trial.relation) + ".\n";
   const auto acts_on_pod = [](const Step& step) {
     return step.verb >= Verb::kReportPod && step.verb <= Verb::kEvictPod;
   };

@@ -17,6 +17,7 @@ from pathlib import Path
 
 KNOWN = Path(__file__).parent / "known"
 EARLIER = Path(__file__).parent / "earlier_release"
+MODEL, MODEL_MUTANT = "properties/api/label-selectors", "selector-notin-needs-label"
 program = ""
 os.environ["KUBEPROOF_KUBERNETES_MIRROR"] = "off"
 
@@ -87,12 +88,25 @@ class Hunt(unittest.TestCase):
         self.assertIn("POST ConfigMap, causes.data[Not valid!] is null", output)
 
     def test_derived_trials_find_a_mutant_and_say_what_they_never_sent(self):
-        flags = ["--focus=derived", "--skip-known", "--no-faults", "--rounds=1"]
+        flags = ["--focus=derived", "--skip-known", "--no-faults", "--rounds=1", "--seed=2"]
         self.hunt(0, *flags)
         coverage = (self.directory / "runs/hunt-kubernetes/coverage.md").read_text()
         self.assertRegex(coverage, r"\| customresourcedefinitions \| create")
         self.assertNotRegex(coverage, r"\| deployments \| create")
         self.assertIn("found: converges/", self.hunt(1, *flags, mutant="apiserver-lists-every-namespace"))
+
+    def test_a_failed_model_is_a_finding_that_conform_replays(self) -> None:
+        flags = [f"--only={MODEL}", "--rounds=1"]
+        self.assertRegex(self.hunt(0, *flags), r"models: \d\d+ trials in 1 tests, 1 of which met a fault")
+        output = self.hunt(1, *flags, "--resume", mutant=MODEL_MUTANT)
+        again = re.search(r"replay: kubeproof (.* --experiment \S+ .*--seed 2)\n", output)
+        self.assertTrue(again, output)
+        self.assertEqual(1, subprocess.call([program, *shlex.split(again[1])], cwd=self.directory,
+                                            stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+        self.assertIn("kind: ", (self.directory / re.search(r"counterexample: (\S+)", output)[1]).read_text())
+        self.assertIn(MODEL, self.hunt(1, *flags, "--resume"))
+        self.assertIn("\n  models\n", self.hunt(0, "--dry-run"))
+        self.assertIn("models cannot be used with", self.hunt(2, "--only=models", "--compare-with=sim"))
 
     def test_a_resumed_hunt_goes_on_with_the_trials_that_have_faults(self):
         flags = ["--focus=job", "--skip-known", "--rounds=2"]
@@ -199,32 +213,40 @@ class Hunt(unittest.TestCase):
     def test_the_finding_of_the_manual_says_what_it_saw_and_what_it_did_not_judge(self):
         manual = (KNOWN.parents[3] / "docs/reference/kubernetes-findings.md").read_text()
         text = manual.split("```")[1].removeprefix("yaml")
-        finding, mutant = self.directory / "taint.yaml", "scheduler-ignores-taints"
+        finding, mutant = self.directory / "apart.yaml", "scheduler-ignores-anti-affinity"
+        rule = "invariant/anti-affinity"
         finding.write_text(text)
-        self.assertNotIn("not judged", self.hunt(0, "--replay=taint.yaml", "--out=out"))
+        self.assertNotIn("not judged", self.hunt(0, "--replay=apart.yaml", "--out=out"))
         self.assertIn("Pod web created", (self.directory / "out/replay-timeline.txt").read_text())
-        self.hunt(1, "--replay=taint.yaml", mutant=mutant)
-        finding.write_text(text.replace("pause: 2s", "pause: 10ms"))
-        self.assertIn("no verdict: its rule was not judged: placement: the scheduler may not have seen",
-                      self.hunt(4, "--replay=taint.yaml", mutant=mutant))
-        self.assertNotIn("not judged", self.hunt(0, "--replay=taint.yaml"))
-        finding.write_text(text.replace("pause: 2s", "pause: 10ms").replace("/taint\n", "/node selector\n"))
-        self.assertIn("of the node (invariant/taint)", self.hunt(0, "--replay=taint.yaml", mutant=mutant))
-        finding.write_text(text.replace("invariant/taint", "final/Pod spec.nodeName"))
-        self.assertIn("another oracle objects: invariant/taint", self.hunt(0, "--replay=taint.yaml", mutant=mutant))
-        for old, new, words in (("  steps:\n", "  steps:\n  - {verb: report-pod, body: Failed}\n", "found a pod"),
-                                ("NoSchedule", "NoSchedul", "step 0 does not change the node"),
-                                ("taints:", "taint:", "unknown field"),
+        self.hunt(1, "--replay=apart.yaml", mutant=mutant)
+        last = "  - {verb: create, target: 1}"
+        relabelled = text.replace(last, "  - {verb: patch, body: {metadata: {labels: {a: b}}}}\n" + last)
+        finding.write_text(relabelled)
+        self.assertIn("no verdict: its rule was not judged: anti-affinity: a pod or a node has got other labels",
+                      self.hunt(4, "--replay=apart.yaml", mutant=mutant))
+        self.assertNotIn("not judged", self.hunt(0, "--replay=apart.yaml"))
+        finding.write_text(relabelled.replace(rule, "invariant/capacity of a node"))
+        self.assertIn(f"other labels ({rule})", self.hunt(0, "--replay=apart.yaml", mutant=mutant))
+        finding.write_text(text.replace(rule, "final/Pod spec.nodeName"))
+        self.assertIn(f"another oracle objects: {rule}", self.hunt(0, "--replay=apart.yaml", mutant=mutant))
+        node_step = "  steps:\n  - {verb: patch-node, body: {spec: {%s: [{key: a, effect: NoSchedul}]}}}\n"
+        for old, new, words in (("verb: create, target: 1", "verb: report-pod, body: Failed", "with podAntiAffinity"),
+                                ("  steps:\n", "  steps:\n  - {verb: report-pod, body: Failed}\n", "found a pod"),
+                                ("  steps:\n", node_step % "taints", "step 0 does not change the node"),
+                                ("  steps:\n", node_step % "taint", "unknown field"),
                                 ("verb: create", "verb: wait", "no step creates an object"),
                                 ("        containers:", "        serviceAccountName: a\n        containers:", "403"),
-                                ("invariant/taint", "invariant/cordon", "has no Node with unschedulable"),
-                                ("invariant/taint", "converges/Job pods", "has no Job"),
-                                ("{spec: {taints: [{key: example.test/taint, effect: NoSchedule}]}}",
-                                 "{spec: {taints: []}}", "has no Node with taints"),
-                                ("invariant/", "related/", "it needs a relation"),
+                                (rule, "invariant/scheduling gates", "has no Pod with schedulingGates"),
+                                (rule, "converges/Job pods", "has no Job"),
                                 ("invariant/", "recovers/", "it needs a fault")):
             finding.write_text(text.replace(old, new))
-            self.assertIn(words, self.hunt(4, "--replay=taint.yaml"))
+            self.assertIn(words, self.hunt(4, "--replay=apart.yaml"))
+
+    def test_a_finding_of_a_retired_rule_opens_but_has_no_verdict(self) -> None:
+        config = named("v1", "ConfigMap")
+        for signature in ("related/repeat ConfigMap owners", "related/list in pages", "invariant/taint"):
+            self.assertIn("this rule is retired", self.replay(4, signature, [config], [], relation="repeat"))
+        self.replay(0, "answers/POST ConfigMap", [config], [], relation="repeat")
 
     def test_a_replay_has_no_verdict_if_its_trial_lacks_what_the_signature_names(self):
         config = named("v1", "ConfigMap")
@@ -244,12 +266,6 @@ class Hunt(unittest.TestCase):
         role = named("rbac.authorization.k8s.io/v1", "Role")
         self.assertIn("no watched object", self.replay(4, "resync/Role rules", [role], [], resync=True))
         self.replay(0, "resync/ConfigMap data", [config], [], resync=True)
-        twin = {"relation": "repeat", "pause": "2s"}
-        self.assertIn('kind "Job"', self.replay(4, "related/repeat Job status.active", [config], [], **twin))
-        self.replay(0, "related/repeat ConfigMap owners", [config], [], **twin)
-        self.assertIn("has no jobs", self.replay(4, "related/repeat fields of jobs", [config], [], **twin))
-        self.replay(0, "related/repeat fields of configmaps", [config], [], **twin)
-        self.replay(4, "related/Job", [config], [], **twin)
         for signature in ("resync/Event creation", "resync/Node spec.taints"):
             self.replay(4, signature, [config], [], resync=True)
         self.replay(4, "differs/Event Job Completed", [config], [], "--compare-with=sim", pause="2s")
@@ -305,13 +321,13 @@ class Hunt(unittest.TestCase):
             web | {"spec": web["spec"] | {"replicas": 2}}, long_name], [], mutant="replicaset-makes-one-pod"))
         self.assertIn("needs a pending pod", replay(4, "converges/Pod pending", [
             web | {"spec": web["spec"] | {"replicas": 2}}], [], nodeCapacity=1))
-        self.assertIn("has no nodes", replay(4, "invariant/taint", [web], [], nodes=0))
-        self.assertIn("has no pods", replay(4, "invariant/pod affinity", [named("v1", "ConfigMap")], []))
-        self.assertIn("has no Pod with topologySpreadConstraints", replay(4, "invariant/topology spread", [web], []))
+        self.assertIn("has no nodes", replay(4, "invariant/anti-affinity", [web], [], nodes=0))
+        self.assertIn("has no pods", replay(4, "invariant/anti-affinity", [named("v1", "ConfigMap")], []))
+        self.assertIn("has no Pod with podAntiAffinity", replay(4, "invariant/anti-affinity", [web], []))
         anywhere = named("v1", "Pod", spec={"containers": pod["containers"], "affinity": {"nodeAffinity": {
             "requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [{"matchExpressions": [
                 {"key": "hunt", "operator": "NotIn", "values": ["hunt-namespace"]}]}]}}}})
-        self.assertIn("not one of the trial's", replay(4, "invariant/taint", [anywhere], []))
+        self.assertIn("not one of the trial's", replay(4, "invariant/capacity of a node", [anywhere], []))
         status = [{"verb": "patch", "body": {"status": {"observedGeneration": 7}}}]
         self.assertIn("the status of a Deployment",
                       replay(4, "final/Deployment status.observedGeneration", [web], status))

@@ -139,12 +139,6 @@ std::string Observation::Timeline() const {
   return text;
 }
 
-bool IsTainted(const Change& change) {
-  return std::ranges::any_of(change.after["spec"]["taints"].items(), [&change](const Value& taint) {
-    return taint["key"] != Value("node.kubernetes.io/not-ready") || !api::HasCondition(change.after, "Ready", "True");
-  });
-}
-
 std::string FirstFieldOf(const Value& patch) {
   if (patch.members().empty()) return "";
   const std::string rest = FirstFieldOf(patch.members()[0].value);

@@ -78,9 +78,6 @@ struct Observation {
   std::string Timeline() const;
 };
 
-// Whether the node has a taint after the change, other than the one that every new node has at first.
-bool IsTainted(const Change& change);
-
 // "spec.replicas" for the patch {"spec": {"replicas": 1}}.
 std::string FirstFieldOf(const api::Value& patch);
 

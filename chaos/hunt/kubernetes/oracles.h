@@ -22,14 +22,6 @@ Symptoms UnfinishedTeardown(const Observation& seen);
 // Ownership, exclusive allocations and limits, at every moment of the trial.
 Symptoms BrokenInvariants(const Observation& seen, bool had_fault, Exemptions& exemptions);
 
-// Without a fault, the scheduler sees a change no later than so long after the hunt.
-inline constexpr Duration kSchedulerLag = 1s;
-// Whether a term of an affinity covers the namespace `other`. The hunt knows no labels of namespaces but their names.
-bool CoversNamespace(const api::Value& term, const api::Value& own, const api::Value& other);
-// Taints, cordons, node selectors and spread constraints. `may_lag` says that a fault has hit the scheduler.
-Symptoms WrongPlacements(const Observation& seen, bool may_lag, Exemptions& exemptions);
-// The part of that which depends on other pods and on volumes: required affinities and the victims of preemption.
-Symptoms BrokenAffinities(const Observation& seen, bool may_lag, Exemptions& exemptions);
 // The counts of Jobs, the order of StatefulSets and the surge of Deployments. `goes_back` says that a controller may
 // have read an older state than before.
 Symptoms ExceededLimits(const Observation& seen, bool goes_back, Exemptions& exemptions);

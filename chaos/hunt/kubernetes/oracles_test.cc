@@ -121,38 +121,6 @@ TEST(Oracles, APodMustNotGetTheNodeOfOneThatItAvoids) {
   EXPECT_EQ(judged("web"), Signatures{"invariant/anti-affinity"});
 }
 
-TEST(Oracles, OnlyAVolumeOfTheTrialWithoutMigrationBindsAPodToItsZone) {
-  const auto judged = [](const std::string& source, const std::string& bound) {
-    const std::string claim = "{kind: PersistentVolumeClaim, metadata: {name: data}, spec: {volumeName: ";
-    const std::string pod =
-        "{kind: Pod, metadata: {name: a}, spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]";
-    Observation seen = Seen({"{kind: PersistentVolume, metadata: {name: own}, spec: {" + source + R"(: {a: b},
-        nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: west, operator: Exists}],
-        matchFields: [{key: metadata.name, operator: In, values: [one]}]}]}}}})",
-                             claim + "own}}", claim + bound + "}}", pod + "}}", pod + ", nodeName: one}}"});
-    seen.node_changes.push_back({{}, {}, *api::ParseYaml("{metadata: {name: one}}")});
-    Exemptions exemptions;
-    return SignaturesOf(BrokenAffinities(seen, false, exemptions));
-  };
-  EXPECT_EQ(judged("local", "own"), Signatures{"invariant/volume affinity"});
-  EXPECT_EQ(judged("local", "foreign"), Signatures());
-  EXPECT_EQ(judged("gcePersistentDisk", "own"), Signatures());
-}
-
-TEST(Oracles, ATaintCountsOnlyIfTheSchedulerMustHaveSeenIt) {
-  const auto judged = [](Duration age, bool may_lag) {
-    Observation seen =
-        Seen({"{kind: Pod, metadata: {name: a}}", "{kind: Pod, metadata: {name: a}, spec: {nodeName: n-1}}"});
-    const api::Value node = *api::ParseYaml("{metadata: {name: n-1}, spec: {taints: [{key: a, effect: NoSchedule}]}}");
-    seen.node_changes = {{Time() - 1min, {}, node.Without("spec")}, {Time() - age, {}, node}};
-    Exemptions exemptions;
-    return SignaturesOf(WrongPlacements(seen, may_lag, exemptions));
-  };
-  EXPECT_EQ(judged(2s, false), Signatures{"invariant/taint"});
-  EXPECT_EQ(judged(2s, true), Signatures());
-  EXPECT_EQ(judged(500ms, false), Signatures());
-}
-
 TEST(Oracles, AJobCountsEachPodOnce) {
   const auto judged = [](const std::string& status) {
     Exemptions exemptions;

@@ -2,7 +2,6 @@
 
 #include "chaos/hunt/kubernetes/disturbances.h"
 #include "chaos/hunt/kubernetes/real_node.h"
-#include "chaos/hunt/kubernetes/related.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/schema.h"
 #include "reference/api/views/pod.h"
@@ -106,10 +105,6 @@ std::string Player::KindAt(const Request& request) const {
   if (request.body.Has("kind")) return request.body["kind"].str();
   if (request.target.find("/pods/") != std::string::npos) return "Pod";
   return paths_.contains(request.target) ? paths_.at(request.target) : "";
-}
-
-void Player::SendChange(const Request& request, const std::function<void(const Response&)>& done) {
-  trial_.is_twin ? SendAsTwin(arena_.calls(), trial_.relation, request, done) : Send(request, done);
 }
 
 std::function<void(const Response&)> Player::Recording(const std::string& request) {
@@ -286,7 +281,7 @@ void Player::ActOnObject(const Step& step) {
   if (is_request) return SendOwnRequest(step, object, *collection);
   if (step.verb == Verb::kList) {
     const bool is_shared = collection->find("/namespaces/") == std::string::npos;
-    return CompareLists(Examiner(), *collection, object, is_shared ? std::string(kOwnerLabel) + "=" + ns_ : "");
+    return CheckList(Examiner(), *collection, object, is_shared ? std::string(kOwnerLabel) + "=" + ns_ : "");
   }
   const auto created = created_.find(step.target);
   if (created == created_.end()) return;
@@ -298,12 +293,12 @@ void Player::ActOnObject(const Step& step) {
     if (step.body["metadata"].Has("ownerReferences")) protected_.erase(uid);
     if (step.body["metadata"].Has("finalizers") || step.body["metadata"].Has("ownerReferences"))
       ReleaseDependents(uid);  // it may replace the finalizer `orphan`
-    return SendChange(PatchOf(path, Resolved(step.body), step.subresource), Recording("PATCH " + object["kind"].str()));
+    return Send(PatchOf(path, Resolved(step.body), step.subresource), Recording("PATCH " + object["kind"].str()));
   }
   protected_.erase(uid);
   is_namespace_deleted_ |= object["kind"].AsString() == "Namespace";
   if (step.body["propagationPolicy"].AsString() != "Orphan") ReleaseDependents(uid);
-  SendChange({"DELETE", path, step.body}, Recording("DELETE " + object["kind"].str()));
+  Send({"DELETE", path, step.body}, Recording("DELETE " + object["kind"].str()));
 }
 
 void Player::ActOnPod(const Step& step) {
@@ -332,7 +327,7 @@ void Player::Create(size_t index, const Value& object, const std::string& collec
   const bool is_real = collection.find("/namespaces/") != std::string::npos || kind == kDefinition ||
                        object["metadata"]["labels"][kOwnerLabel].AsString() == ns_;
   const auto record = Recording("POST " + kind);
-  SendChange({"POST", collection + (is_real ? "" : "?dryRun=All"), object}, [=, this](const Response& response) {
+  Send({"POST", collection + (is_real ? "" : "?dryRun=All"), object}, [=, this](const Response& response) {
     record(response);
     // The CRD of a custom resource may have been edited.
     const bool is_plain = trial_.objects[index].edits.empty() && collection.find(".test/") == std::string::npos;

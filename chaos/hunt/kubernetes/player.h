@@ -55,8 +55,6 @@ class Player {
   // Also checks the status code.
   void Send(const Request& request, const std::function<void(const Response&)>& done = nullptr);
   void CheckStatusCode(const std::string& method, const Response& response);
-  // Sends a request, which a twin does in its own way.
-  void SendChange(const Request& request, const std::function<void(const Response&)>& done);
   // Returns a callback that keeps the response as the reply to the current step.
   std::function<void(const Response&)> Recording(const std::string& request);
   void Record(size_t step, const std::string& request, const Response& response);

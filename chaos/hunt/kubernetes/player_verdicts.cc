@@ -19,8 +19,7 @@ constexpr int kRepeatedRefusals = 3;
 
 // These rules need to know the node that a pod has got.
 bool IsAboutPlacement(const std::string& signature) {
-  return std::ranges::any_of(std::array{"taint", "cordon", "node selector", "topology", "pod affinity", "anti-affinity",
-                                        "volume affinity", "capacity", "exclusive host port", "preemption"},
+  return std::ranges::any_of(std::array{"anti-affinity", "capacity", "exclusive host port"},
                              [&](const char* rule) { return signature.starts_with(std::string("invariant/") + rule); });
 }
 
@@ -73,8 +72,7 @@ Symptoms Player::Final(Exemptions& exemptions) const {
   UnfinishedWork(seen(), exemptions);
   exemptions.Ask("final: the trial has written a status", !seen().own_statuses.empty());
   Symptoms symptoms = BrokenInvariants(seen(), trial_.conditions.MisleadsControllers(), exemptions);
-  for (const Symptoms& more : {WrongPlacements(seen(), trial_.conditions.component == "scheduler", exemptions),
-                               ExceededLimits(seen(), trial_.conditions.fault == "stale-server", exemptions),
+  for (const Symptoms& more : {ExceededLimits(seen(), trial_.conditions.fault == "stale-server", exemptions),
                                InvalidHistories(seen(), exemptions),
                                WrongConditions(seen(), !trial_.conditions.fault.empty(), exemptions), responses})
     std::ranges::copy(more, std::back_inserter(symptoms));
@@ -121,7 +119,7 @@ std::string Player::BlindSpot(const std::string& signature) const {
   if (is({"answers", "differs"})) return unmet_need();
   if (IsUnknownRule(signature)) return "the oracle " + oracle + " has no rule with this signature";
   if (IsClosed()) return "the trial was ended, because its objects never stopped changing";
-  if (is({"recovers"}) || (is({"related"}) && !trial_.relation.empty())) return unmet_need();
+  if (is({"recovers"})) return unmet_need();
   if (has_policy_) return "the trial has an admission policy";
   if (signature.starts_with("response/version") && HasNewDefaults(trial_)) return "a CRD or the release has changed";
   if (IsAboutContent(signature)) return UnmetNeed(signature);
@@ -157,7 +155,7 @@ std::string Player::UnmetNeed(const std::string& signature) const {
   if (const std::string missing = MissingSubject(signature, seen()); !missing.empty())
     return "the trial has no " + missing;
   const auto begins = [&signature](std::string_view start) { return signature.starts_with(start); };
-  if (std::ranges::any_of(std::array{"round-trip/", "related/list ", "response/list "}, begins) &&
+  if (std::ranges::any_of(std::array{"round-trip/", "response/list "}, begins) &&
       std::ranges::none_of(examined_, begins))
     return "no step has listed or written back what the signature names";
   const auto was_examined = [this](const std::string& rule) {
@@ -188,7 +186,6 @@ std::string Player::Futility() const {
 
 Facts Player::facts() const {
   Facts facts = trial_.OnlyAsks() || trial_.conditions.pace == Pace::kClock ? Facts() : FactsOf(seen());
-  if (!trial_.relation.empty()) facts.objects = ObjectsOf(seen(), ns_);
   facts.replies = replies_;
   facts.is_unfinished = IsClosed() || !Unfinished().empty();
   return facts;

@@ -6,8 +6,8 @@
 
 #include "chaos/hunt/kubernetes/oracles.h"
 #include "chaos/hunt/kubernetes/player.h"
-#include "chaos/hunt/kubernetes/related.h"
 #include "chaos/hunt/kubernetes/rest.h"
+#include "chaos/hunt/kubernetes/rules.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/mutant.h"
 #include "reference/containers/kernel/interruption.h"
@@ -221,8 +221,6 @@ void AddDifferences(const std::vector<Trial>& trials, const std::map<size_t, Fac
   for (const auto& [key, indexes] : copies) {
     const auto differences = [&](size_t index) {
       if (!outcomes[index].symptoms.empty()) return Symptoms();
-      if (!trials[index].relation.empty())
-        return FindDifferencesFromTwin(trials[index], outcomes[index].facts, baselines.at(index));
       return FindDifferences(trials[index], outcomes[index].facts, baselines.at(index), other_server);
     };
     Symptoms steady = differences(indexes[0]);
@@ -250,6 +248,11 @@ Rounds::Rounds(ArenaOptions options, const std::optional<ArenaOptions>& peer) : 
 }
 
 Status Rounds::CanPlay(const Trial& trial, const std::string& signature) const {
+  if (IsRetiredRule(signature)) {
+    return {Code::kFailedPrecondition,
+            "this rule is retired; models and histories check such promises now: kubeproof conform --only "
+            "properties/,histories/"};
+  }
   const auto needs = [](const std::string& what) { return Status(Code::kFailedPrecondition, "it needs " + what); };
   const bool needs_kubelet = trial.real_containers || trial.conditions.component == "kubelet";
   if (needs_kubelet && !options_.real_containers) return needs("--real-containers");
@@ -257,8 +260,6 @@ Status Rounds::CanPlay(const Trial& trial, const std::string& signature) const {
   if (trial.conditions.fault == "upgrade" && options_.stock.next.directory.empty()) return needs("--upgrade-to");
   if (signature.starts_with("resync/") && !trial.conditions.resyncs) return needs("resync: true in its trial");
   if (signature.starts_with("recovers/") && trial.conditions.fault.empty()) return needs("a fault in its trial");
-  if (signature.starts_with("related/") && !signature.starts_with("related/list ") && trial.relation.empty())
-    return needs("a relation in its trial");
   if (signature.starts_with("differs/") && peer_ == nullptr) return needs("--compare-with");
   return Status::Ok();
 }
@@ -337,8 +338,7 @@ Result<RoundResult> Rounds::PlayOnPeer(const std::vector<Trial>& trials, const R
 Result<std::map<size_t, Facts>> Rounds::Baselines(const std::vector<Trial>& trials, const RoundOptions& options) {
   const bool has_fault = !trials.front().conditions.fault.empty();
   std::map<size_t, Facts> baselines;
-  const bool has_twins = !trials.front().relation.empty();
-  if (!options.compares || (!has_fault && !has_twins && peer_ == nullptr)) return baselines;
+  if (!options.compares || (!has_fault && peer_ == nullptr)) return baselines;
   std::vector<size_t> indexes;
   std::vector<Trial> missing;
   for (size_t i = 0; i < trials.size(); ++i) {
@@ -348,11 +348,11 @@ Result<std::map<size_t, Facts>> Rounds::Baselines(const std::vector<Trial>& tria
       baselines[i] = known->second;
     } else {
       indexes.push_back(i);
-      missing.push_back(has_twins ? TwinOf(trials[i]) : trials[i].WithoutFault());
+      missing.push_back(trials[i].WithoutFault());
     }
   }
   if (missing.empty()) return baselines;
-  const Result<RoundResult> result = has_fault || has_twins ? PlayOnce(missing, options) : PlayOnPeer(missing, options);
+  const Result<RoundResult> result = has_fault ? PlayOnce(missing, options) : PlayOnPeer(missing, options);
   if (!result.ok()) return result.status();
   for (size_t i = 0; i < missing.size() && !result->crashed; ++i) baselines[indexes[i]] = result->outcomes[i].facts;
   return baselines;
@@ -369,8 +369,7 @@ Result<RoundResult> Rounds::Play(const std::vector<Trial>& trials, const RoundOp
     AddDifferences(trials, *baselines, peer_ == nullptr ? "" : peer_->server(), result->outcomes);
   }
   for (size_t i = 0; i < trials.size() && !has_fault && known_.size() < kMostKnownFacts; ++i) {
-    if (!IsComparable(trials[i]) || trials[i].OnlyAsks() || trials[i].Has(Verb::kProbe) || !trials[i].relation.empty())
-      continue;
+    if (!IsComparable(trials[i]) || trials[i].OnlyAsks() || trials[i].Has(Verb::kProbe)) continue;
     Facts& known = known_[KeyOf(trials[i])] = result->outcomes[i].facts;
     known.states.clear();
   }

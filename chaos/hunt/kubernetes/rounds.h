@@ -33,7 +33,7 @@ struct RoundOptions {
   Duration patience;  // for unfinished work
   // The round does not wait for symptoms of which this is false, and does not report unfinished work of that kind.
   std::function<bool(const Symptom&)> is_wanted;
-  // Each trial is compared with a play without its fault, or, if it has none, with its twin or a play on the peer.
+  // Each trial is compared with a play without its fault, or, if it has none, with a play on the peer.
   bool compares = false;
   // The round waits for all of its patience, and relies on no earlier round.
   bool is_thorough = false;

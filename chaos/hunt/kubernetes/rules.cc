@@ -63,7 +63,6 @@ const std::map<std::string_view, Need>& OtherRules() {
       {"invariant/anti-affinity", {"Pod", "podAntiAffinity"}},
       {"invariant/capacity for a huge request", {"Pod"}},
       {"invariant/capacity of a node", {"Pod"}},
-      {"invariant/cordon", {"Node", "unschedulable"}},
       {"invariant/exclusive address", {"Service"}},
       {"invariant/exclusive device", {"ResourceClaim"}},
       {"invariant/exclusive host port", {"Pod", "hostPort"}},
@@ -71,20 +70,13 @@ const std::map<std::string_view, Need>& OtherRules() {
       {"invariant/exclusive volume", {"PersistentVolumeClaim"}},
       {"invariant/Job status.failed", {"Job"}},
       {"invariant/Job status.succeeded", {"Job"}},
-      {"invariant/node selector", {"Pod"}},
       {"invariant/order of StatefulSet", {"StatefulSet"}},
-      {"invariant/pod affinity", {"Pod", "podAffinity"}},
       {"invariant/pods of Job", {"Job"}},
       {"invariant/pods of ReplicaSet", {"ReplicaSet"}},
       {"invariant/pods of ReplicationController", {"ReplicationController"}},
       {"invariant/pods of StatefulSet", {"StatefulSet"}},
-      {"invariant/preemption", {"Pod"}},
       {"invariant/scheduling gates", {"Pod", "schedulingGates"}},
-      {"invariant/surge of Deployment", {"Deployment"}},
-      {"invariant/taint", {"Node", "taints"}},
-      {"invariant/topology key", {"Pod", "topologySpreadConstraints"}},
-      {"invariant/topology spread", {"Pod", "topologySpreadConstraints"}},
-      {"invariant/volume affinity", {"PersistentVolume", "nodeAffinity"}}};
+      {"invariant/surge of Deployment", {"Deployment"}}};
   return kRules;
 }
 
@@ -168,6 +160,14 @@ std::string MissingKind(std::vector<std::string_view> words, bool compares_all, 
 
 }  // namespace
 
+bool IsRetiredRule(const std::string& signature) {
+  constexpr const char* kInvariants[] = {"cordon", "node selector", "pod affinity",    "preemption",
+                                         "taint",  "topology key",  "topology spread", "volume affinity"};
+  return signature.starts_with("related/") || std::ranges::any_of(kInvariants, [&](const char* rule) {
+           return signature == std::string("invariant/") + rule;
+         });
+}
+
 bool IsUnknownRule(const std::string& signature) {
   const std::string oracle = signature.substr(0, signature.find('/'));
   const bool has_list =
@@ -181,18 +181,15 @@ std::string MissingSubject(const std::string& signature, const Observation& seen
   // The signature is "refused/METHOD RESOURCE FIELD".
   if (oracle == "refused")
     return words.size() > 1 && IsMethod(words[0]) ? MissingResource(words[1], seen) : "write of this form";
-  const bool has_twin = oracle == "related" && words[0] != "list";
-  if (has_twin) words.erase(words.begin());  // the relation
-  if (has_twin || oracle == "resync" || oracle == "recovers" || oracle == "differs")
+  if (oracle == "resync" || oracle == "recovers" || oracle == "differs")
     return MissingKind(words, oracle == "differs", seen);
   const std::optional<Need> need = NeedOf(signature);
   if (!need || (need->kind.empty() && need->field.empty())) return "";
   const auto meets_need = [&need](const Change& change) {
-    if (need->field == "taints") return IsTainted(change);
     return (need->kind.empty() || change.after["kind"].AsString() == need->kind) &&
            (need->field.empty() || HasField(change.after, need->field));
   };
-  if (std::ranges::any_of(need->kind == "Node" ? seen.node_changes : seen.changes, meets_need)) return "";
+  if (std::ranges::any_of(seen.changes, meets_need)) return "";
   return (need->kind.empty() ? "object" : need->kind) +
          (need->field.empty() ? "" : " with " + std::string(need->field));
 }

@@ -8,10 +8,13 @@
 
 namespace kp::hunt {
 
+// Whether only an earlier release has reported this signature.
+bool IsRetiredRule(const std::string& signature);
+
 // Whether no oracle can report this signature. The other oracles name fields and messages, so any of theirs may occur.
 bool IsUnknownRule(const std::string& signature);
 
-// What the rule needs and the trial never had, such as "Pod with topologySpreadConstraints", or "".
+// What the rule needs and the trial never had, such as "Pod with podAntiAffinity", or "".
 std::string MissingSubject(const std::string& signature, const Observation& seen);
 
 }  // namespace kp::hunt

@@ -363,21 +363,15 @@ scenarios:
       - {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: web}, spec: {replicas: 3, selector: {matchLabels: *labels}, template: *template}}
     features:
       Pod:
-        - &near {spec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*apart]}}}}
         - &far {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*zone]}}}}
         - &nearer {spec: {affinity: {podAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: *apart}]}}}}
         - &farther {spec: {affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: *zone}]}}}}
-        - {spec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{<<: *apart, topologyKey: example.test/disk}]}}}}
         - {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{<<: *zone, namespaces: [default]}]}}}}
         - {spec: {affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: *west}]}}}}
       StatefulSet:
-        - {spec: {template: *near}}
         - {spec: {template: *far}}
         - {spec: {template: *nearer}}
         - {spec: {template: *farther}}
-        - {spec: {template: {spec: {topologySpreadConstraints: [{<<: *spread, minDomains: 2}]}}}}
-        - {spec: {template: {spec: {topologySpreadConstraints: [{<<: *spread, minDomains: 3, matchLabelKeys: [controller-revision-hash]}]}}}}
-        - {spec: {template: {spec: {topologySpreadConstraints: [{<<: *spread, topologyKey: kubernetes.io/hostname, nodeTaintsPolicy: Honor}]}}}}
         - {spec: {template: {spec: {topologySpreadConstraints: [{<<: *spread, whenUnsatisfiable: ScheduleAnyway}]}}}}
 
   preemption:

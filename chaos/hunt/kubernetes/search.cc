@@ -5,13 +5,11 @@
 #include <span>
 
 #include "chaos/hunt/kubernetes/derived/derived_trials.h"
-#include "chaos/hunt/kubernetes/derived/scout.h"
 #include "chaos/hunt/kubernetes/evidence.h"
 #include "chaos/hunt/kubernetes/generator.h"
 #include "chaos/hunt/kubernetes/request_trials.h"
 #include "chaos/hunt/kubernetes/sweep.h"
 #include "chaos/hunt/kubernetes/triage.h"
-#include "fixtures/injection/disks/guarded_folder.h"
 
 namespace kp::hunt {
 namespace {
@@ -43,9 +41,7 @@ static_assert(kCycle == kRandomEvery * std::size(kRandomRounds));
 // Each takes a minute. These are enough for a CronJob to be due twice.
 constexpr size_t kRealClockSteps = 3;
 
-// The simulator plays so many rounds for each derived one of real processes.
-constexpr size_t kScoutedRounds = 2;
-// Such a round mostly waits.
+// A derived round of real processes mostly waits.
 constexpr size_t kRealDerivedTrials = 96;
 
 // Whether the trial changed an object that the fault concerned, while the fault lasted.
@@ -195,11 +191,6 @@ class Searcher {
 
   Status PrepareDerivedRounds(Arena& arena) {
     if (derived_) return Status::Ok();
-    if (!options_.arena.simulated) {
-      auto scratch = fixtures::GuardedFolder::Make("/proc/self/exe");
-      if (!scratch.ok()) return scratch.status();
-      scratch_ = std::move(*scratch);
-    }
     Result<Vocabulary> vocabulary = LoadVocabulary(arena);
     if (!vocabulary.ok()) return vocabulary.status();
     derived_.emplace(std::move(*vocabulary), DerivedOptions{options_.with_faults, options_.peer.has_value(),
@@ -210,19 +201,9 @@ class Searcher {
   std::vector<Trial> DerivedRound(Arena& arena, uint64_t seed) {
     if (options_.independent_rounds) derived_->Forget();
     Random random(seed);
-    const auto draw = [&](size_t count) {
-      std::vector<Trial> trials = derived_->DrawRound(count, random);
-      DropInvalidEdits(arena, trials);
-      return trials;
-    };
-    if (options_.arena.simulated) return draw(RoundSize());
-    const int release =
-        options_.arena.stock.any() ? options_.arena.stock.release.EmulatedMinor() : options_.arena.release;
-    // The cluster's proxies stand still while this process waits, so the first round does without the simulator.
-    const bool has_scouted = scout_ && scout_->HasEnded();
-    std::vector<Trial> trials = has_scouted ? scout_->Choose(kRealDerivedTrials, scouted_) : draw(kRealDerivedTrials);
-    if (!scout_ || has_scouted)
-      scout_.emplace(draw(kScoutedRounds * kRealDerivedTrials), release, seed, scratch_->path());
+    std::vector<Trial> trials =
+        derived_->DrawRound(options_.arena.simulated ? RoundSize() : kRealDerivedTrials, random);
+    DropInvalidEdits(arena, trials);
     return trials;
   }
 
@@ -392,10 +373,7 @@ class Searcher {
   Checkpoint saved_ = options_.start;
   std::map<std::string, int> attempts_;
   std::optional<DerivedTrials> derived_;
-  std::unique_ptr<fixtures::GuardedFolder> scratch_;  // of the scout
-  std::optional<Scout> scout_;
   std::set<std::string> transitions_;  // that derived trials have shown
-  std::set<std::string> scouted_;      // the same in the simulator, for a search of real processes
   std::deque<Suspect> suspects_;
   Duration triage_time_{};
   Coverage coverage_;

@@ -24,7 +24,7 @@ RoundOptions LookingFor(const std::string& signature, Duration patience) {
   return {.patience = patience,
           .is_wanted = [signature](const Symptom& symptom) { return symptom.signature == signature; },
           .compares = signature.starts_with("recovers/") ||
-                      (signature.starts_with("related/") && !signature.starts_with("related/list ")) ||
+
                       signature.starts_with("differs/")};
 }
 
@@ -37,7 +37,6 @@ class Shrinker {
 
   Result<Trial> Run() {
     const bool compares = LookingFor(signature_, {}).compares;
-    if (!compares) trial_.relation = "";
     if (trial_.conditions.resyncs && !signature_.starts_with("resync/")) {
       Trial shorter = trial_;
       shorter.conditions.resyncs = false;
@@ -186,7 +185,7 @@ std::string ReasonForDoubt(const std::vector<Outcome>& outcomes, const std::stri
   const bool comes_last = signature.starts_with("resync/") || LookingFor(signature, {}).compares;
   if (comes_last && std::ranges::none_of(outcomes, [](const Outcome& each) { return each.symptoms.empty(); }))
     return "another oracle objects: " + outcomes[0].symptoms[0].signature + ": " + outcomes[0].symptoms[0].sentence;
-  const bool compares_ends = signature.starts_with("recovers/") || (comes_last && signature.starts_with("related/"));
+  const bool compares_ends = signature.starts_with("recovers/");
   if (compares_ends && std::ranges::all_of(outcomes, [](const Outcome& each) { return each.facts.is_unfinished; }))
     return "a controller has not finished its work";
   return "";

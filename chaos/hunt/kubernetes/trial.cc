@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "chaos/hunt/kubernetes/related.h"
 #include "fixtures/injection/faults/fault_table.h"
 #include "properties/requests/request.h"
 #include "reference/api/codecs/json.h"
@@ -172,7 +171,6 @@ Value ToValue(const Trial& trial) {
                           {"nodeCapacity", trial.node_capacity}});
   if (trial.real_containers) value = value.With("realContainers", true);
   if (trial.nodes != 1) value = value.With("nodes", trial.nodes);
-  if (!trial.relation.empty()) value = value.With("relation", trial.relation);
   if (trial.slow_kubelets) value = value.With("slowKubelets", true);
   if (conditions.pace == Pace::kClock) value = value.With("byClock", true);
   if (conditions.resyncs) value = value.With("resync", true);
@@ -225,9 +223,7 @@ Result<Trial> ParseTrial(const Value& value) {
   }
   if (value["byClock"].AsBool()) trial.conditions.pace = Pace::kClock;
   trial.conditions.resyncs = value["resync"].AsBool();
-  trial.relation = value["relation"].str();
-  if (value.Has("relation") && (std::ranges::count(Relations(), trial.relation) == 0 || value.Has("fault")))
-    return Malformed("trial.relation: expected one of " + Join(Relations(), ", ") + ", in a trial without a fault");
+  // Earlier releases have written a `relation` for the oracle `related`. It has no effect.
   trial.slow_kubelets = value["slowKubelets"].AsBool();
   trial.real_containers = value["realContainers"].AsBool();
   const Status fault = value.Has("fault") ? ParseFault(value["fault"], trial.steps.size(), trial.conditions) : Status();

@@ -113,8 +113,6 @@ struct Trial {
   // Until the last step has ended, the kubelets act only in the steps kSyncPods. This holds rollouts in their
   // intermediate states.
   bool slow_kubelets = false;
-  std::string relation = {};  // to the twin with which it is compared, see related.h; "" if it has none
-  bool is_twin = false;
 
   bool Has(Verb verb) const;
   bool HasNeighbour() const;

@@ -58,6 +58,14 @@ bool SharesHostPort(const Value& one, const Value& other) {
                              [taken = ports(other)](const std::string& port) { return taken.contains(port); });
 }
 
+// The hunt knows no labels of namespaces but their names.
+bool CoversNamespace(const Value& term, const Value& own, const Value& other) {
+  if (term["namespaces"].empty() && !term.Has("namespaceSelector")) return own == other;
+  const Value& selector = term["namespaceSelector"];
+  return std::ranges::count(term["namespaces"].items(), other) > 0 || (selector.is_object() && selector.empty()) ||
+         selector == Value().With({"matchLabels", "kubernetes.io/metadata.name"}, other);
+}
+
 // The topology keys by which `pod` requires another domain than that of `other`.
 std::vector<std::string> KeysThatPart(const Value& pod, const Value& other) {
   std::vector<std::string> keys;

@@ -4,7 +4,6 @@
 
 #include "chaos/hunt/kubernetes/comparison.h"
 #include "chaos/hunt/kubernetes/derived/trial_builder.h"
-#include "chaos/hunt/kubernetes/related.h"
 #include "chaos/hunt/kubernetes/scenario.h"
 
 namespace kp::hunt {
@@ -103,17 +102,11 @@ Trial DerivedTrials::DrawTrial(const Dimensions& dimensions, const Choice& round
 std::vector<Trial> DerivedTrials::DrawRound(size_t count, Random& random) {
   Choice round = pairs_.Draw(OfRounds(), {}, random);
   pairs_.Use(round);
-  // Only calm rounds can be compared with related ones.
-  const bool has_relations = round.at("fault") == "none" && !options_.is_compared && random.Chance(0.4);
-  if (has_relations) round["schedule"] = "quiet";
   const Dimensions dimensions = OfTrials(/*with_extensions=*/random.Chance(0.25));
   Conditions conditions = ConditionsOf(round, dimensions.at("objects"), random);
   std::vector<Trial> trials;
-  while (trials.size() < count) {
-    Trial& trial = trials.emplace_back(DrawTrial(dimensions, round, conditions.resource, random));
-    trial.relation = !has_relations ? "" : HasDirectTwin(trial) ? "history" : random.Chance(0.5) ? "repeat" : "verb";
-  }
-  const bool is_compared = has_relations || options_.is_compared || options_.with_upgrade;
+  while (trials.size() < count) trials.push_back(DrawTrial(dimensions, round, conditions.resource, random));
+  const bool is_compared = options_.is_compared || options_.with_upgrade;
   // The round waits for the better part of a minute until the controller manager notices a silent node.
   const bool can_notice = conditions.fault.empty() || conditions.Crashes() || !conditions.resource.empty();
   const bool loses_nodes = !is_compared && can_notice && random.Chance(0.1);

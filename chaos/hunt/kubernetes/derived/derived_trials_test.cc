@@ -2,9 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <filesystem>
-
-#include "chaos/hunt/kubernetes/derived/scout.h"
 #include "chaos/hunt/kubernetes/rounds.h"
 #include "chaos/hunt/kubernetes/scenario.h"
 
@@ -19,28 +16,6 @@ TEST(DerivedTrials, FewDrawsCoverAllPairs) {
   for (int i = 0; i < 20; ++i) pairs.Use(pairs.Draw(dimensions, {}, random));  // of 81 combinations
   EXPECT_EQ(Pairs::Possible(dimensions), 54U);
   EXPECT_EQ(pairs.covered(), 54U);
-}
-
-TEST(DerivedTrials, TheMostNovelTrialsAddTheMostStates) {
-  std::set<std::string> known = {"a", "b", "c"};
-  EXPECT_EQ(MostNovel({{"a", "b", "c"}, {"d", "e"}, {"c", "d", "e"}, {"f"}}, 2, known), (std::vector<size_t>{1, 3}));
-  EXPECT_EQ(known.size(), 6U);
-}
-
-TEST(DerivedTrials, TheSimulatorPrefersTheTrialThatReachesNewStates) {
-  std::vector<Trial> candidates(6, TrialOfScenario("deployment"));
-  for (Trial& trial : candidates) trial.steps = {{}};
-  candidates[4].steps = {{Verb::kCreate, 0}};
-  std::string directory = testing::TempDir() + "kp-scout-XXXXXX";
-  ASSERT_NE(mkdtemp(directory.data()), nullptr);
-  Scout scout(candidates, kNewestRelease, 1, directory);
-  std::set<std::string> known;
-  const std::vector<Trial> chosen = scout.Choose(4, known);
-  EXPECT_TRUE(scout.HasEnded());
-  std::filesystem::remove_all(directory);
-  ASSERT_EQ(chosen.size(), 4U);
-  EXPECT_EQ(ToValue(chosen[0]), ToValue(candidates[0]));  // the random quarter
-  EXPECT_EQ(ToValue(chosen[1]), ToValue(candidates[4]));
 }
 
 TEST(DerivedTrials, NoRecordedObjectCausesAWarningThatCountsAsABug) {
