@@ -40,7 +40,7 @@ bool IsHostname(std::string_view text) {
   const std::vector<std::string_view> labels = Split(text, '.');
   if (text.size() > 255 || std::ranges::any_of(labels, [](std::string_view l) { return l.size() > 63; })) return false;
   if (labels.size() <= 1) return Matches(text, "^" + sign + "-?" + sign + "*$");
-  return Matches(text, "^" + sign + "(" + sign + "((-|" + sign + ")*" + sign + R"()?\.)+[a-zA-Z\p{L}]{2,}$)");
+  return Matches(text, "^(" + sign + "((-|" + sign + ")*" + sign + R"()?\.)+[a-zA-Z\p{L}]{2,}$)");
 }
 
 // Leading zeros are allowed.

@@ -127,10 +127,9 @@ class Application {
     return {};
   }
 
-  // What is not there equals null: so does the library upstream uses.
   ApiStatus Test(const PatchOperation& operation) {
-    const Value* found = FindPointer(object_, operation.path);
-    if (found != nullptr ? *found == operation.value : operation.value.is_null()) return {};
+    const Value* found = FindOrNull(operation.path);
+    if (found != nullptr && *found == operation.value) return {};
     return PatchDoesNotApply(kTestFailed, "testing value " + PointerText(operation.path) + " failed: test failed");
   }
 
@@ -146,8 +145,8 @@ class Application {
     return Take(operation, Add(*without, operation.path, moved));
   }
 
-  // What an object lacks is null to a copy.
-  const Value* FindCopied(const PointerTokens& from) const {
+  // A member that an existing object lacks is null to a test and to a copy, as in the library that upstream uses.
+  const Value* FindOrNull(const PointerTokens& from) const {
     const Value* found = FindPointer(object_, from);
     if (found != nullptr || from.empty()) return found;
     const Value* container = FindPointer(object_, PointerTokens(from.begin(), from.end() - 1));
@@ -155,7 +154,7 @@ class Application {
   }
 
   ApiStatus Copy(const PatchOperation& operation) {
-    const Value* found = FindCopied(operation.from);
+    const Value* found = FindOrNull(operation.from);
     if (found == nullptr || operation.from.empty()) return Inapplicable(Missing(operation.op, operation.from));
     // Copies share nodes in memory, but the text that is stored would double each time.
     copied_bytes_ += ToJson(*found).size();

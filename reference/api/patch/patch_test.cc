@@ -106,6 +106,7 @@ TEST(JsonPatch, ThatDoesNotApplyIs422) {
        "422 move operation does not apply: a value cannot be moved into itself"},
       {R"({"a":1})", R"([{"op":"test","path":"/a","value":2}])", "422 testing value /a failed: test failed"},
       {R"({"a":[]})", R"([{"op":"test","path":"/a/0","value":2}])", "422 testing value /a/0 failed: test failed"},
+      {"{}", R"([{"op":"test","path":"/a/b","value":null}])", "422 testing value /a/b failed: test failed"},
       {R"({"a":[2]})", R"([{"op":"test","path":"/a/1","value":2}])", "422 testing value /a/1 failed: test failed"},
   };
   for (const auto& c : cases) EXPECT_EQ(Patched(c.object, c.patch), c.error) << c.patch;

@@ -25,7 +25,7 @@ std::string_view FieldOf(const api::Kind& kind, const Value& object, std::string
     // Source: kubernetes pkg/registry/core/event/strategy.go, ToSelectableFields.
     if (field.path == "source.component" && value.empty() && kind.gvk.group.empty())
       return object["reportingComponent"].AsString();
-    if (field.is_bool) return value.AsBool() ? "true" : "false";
+    if (field.is_bool || value.is_bool()) return value.AsBool() ? "true" : "false";
     if (!value.is_int() && !field.is_number) return value.AsString();
     number = std::to_string(value.AsInt());
     return number;
