@@ -196,14 +196,14 @@
 
 - name: apply-removes-shared-items
   breaks: an item of a set is removed although it still has a manager
-  by: [api/apply/items-have-their-own-managers]
+  by: [api/apply/items-have-their-own-managers, properties/api/server-side-apply]
   in: reference/apiserver/apply/typed_merge.cc
   replace: Contains(gone) && !Contains(kept)
   with: Contains(gone) && (!Contains(kept) || part.name.starts_with("v:"))
 
 - name: update-forgets-earlier-fields
   breaks: a manager owns only the fields of its latest update
-  by: [api/apply/reports-all-conflicts-and-forgets-removed-fields]
+  by: [api/apply/reports-all-conflicts-and-forgets-removed-fields, properties/api/server-side-apply]
   in: reference/apiserver/apply/field_managers.cc
   replace: Union(own.fields, changes.written)
   with: changes.written

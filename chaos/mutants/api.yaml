@@ -68,7 +68,7 @@
   with: if (required["nodeSelectorTerms"][0].Has("matchFields")) return nullptr;
 - name: strategic-merge-replaces-list
   breaks: a strategic merge patch replaces lists that have merge keys
-  by: [api/patch/strategic-merges-lists-by-key]
+  by: [api/patch/strategic-merges-lists-by-key, properties/api/strategic-merge-patch]
   in: reference/api/patch/strategic_patch.cc
   replace: 'if (!rule.merge_list) return only_order ? original : WithoutDirectives(change);'
   with: 'return only_order ? original : WithoutDirectives(change);'
@@ -80,13 +80,13 @@
   insert: return object;
 - name: json-patch-move-copies
   breaks: a JSON patch that moves a value leaves it where it was
-  by: [api/patch/json-patch-applies-its-steps]
+  by: [api/patch/json-patch-applies-its-steps, properties/api/patches]
   in: reference/api/patch/patch.cc
   replace: Add(*without, operation.path, moved)
   with: Add(object_, operation.path, moved)
 - name: merge-patch-keeps-nulls
   breaks: a merge patch does not remove what it sets to null
-  by: [api/patch/merge-removes-by-null-and-replaces-lists, api/kubectl/label-marks-and-unmarks]
+  by: [api/patch/merge-removes-by-null-and-replaces-lists, api/kubectl/label-marks-and-unmarks, properties/api/patches]
   in: reference/api/patch/merge_patch.cc
   replace: if (!change.value.is_null()) {
   with: '{'

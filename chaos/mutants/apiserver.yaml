@@ -109,7 +109,7 @@
   with: if (false)
 - name: apply-never-removes
   breaks: what is no longer applied stays
-  by: [api/apply/removes-what-is-no-longer-applied]
+  by: [api/apply/removes-what-is-no-longer-applied, properties/api/server-side-apply]
   in: reference/apiserver/apply/field_managers.cc
   replace: Pruned(writer, MergeConfiguration(type, live, configuration), before, asked, entries)
   with: MergeConfiguration(type, live, configuration)

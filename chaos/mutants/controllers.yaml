@@ -169,7 +169,7 @@
   with: Duration(0)
 - name: gc-deletes-despite-living-owner
   breaks: a dependent goes with the first of its owners
-  by: [gc/owner/another-living-owner-keeps-the-dependent]
+  by: [gc/owner/another-living-owner-keeps-the-dependent, properties/gc/deletion]
   in: reference/controllers/garbage_collector.cc
   after: Owners owners = Classify(view, object, plan);
   insert: owners.solid = false;

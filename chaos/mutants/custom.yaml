@@ -7,13 +7,14 @@
   insert: return;
 - name: custom-objects-keep-unknown-fields
   breaks: fields that the schema does not know are stored
-  by: [api/custom/schemas-decide-what-is-stored, api/custom/strict-validation-names-fields]
+  by: [api/custom/schemas-decide-what-is-stored, api/custom/strict-validation-names-fields,
+       properties/api/custom-resource-schemas]
   in: reference/custom/structural_schema.cc
   replace: '} else if (!keeps) {'
   with: '} else if (name.empty()) {'
 - name: custom-objects-have-no-limits
   breaks: the limits of a schema are not held
-  by: [api/custom/schemas-decide-what-is-stored]
+  by: [api/custom/schemas-decide-what-is-stored, properties/api/custom-resource-schemas]
   in: reference/custom/value_check.cc
   function: void Number(const SchemaNode& node, const Value& value)
   insert: return;
@@ -152,7 +153,7 @@
   with: 'return object;'
 - name: custom-old-values-meet-new-limits
   breaks: an object that breaks a later limit cannot be changed at all
-  by: [api/custom/unchanged-values-pass-new-limits]
+  by: [api/custom/unchanged-values-pass-new-limits, properties/api/validation-ratcheting]
   in: reference/custom/schema_node.cc
   function: 'bool IsUnchanged('
   insert: 'return false;'

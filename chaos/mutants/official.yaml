@@ -146,7 +146,8 @@
   with: else if (false)
 - name: selector-reads-no-status
   breaks: field selectors see no value in the status of an object
-  by: [api/selector/fields-of-pods, api/selector/fields-of-other-kinds, api/selector/fields-of-replicasets]
+  by: [api/selector/fields-of-pods, api/selector/fields-of-other-kinds, api/selector/fields-of-replicasets,
+       properties/api/field-selectors]
   in: reference/apiserver/rest/selection.cc
   replace: if (field.label != label) continue;
   with: if (field.label != label || label.starts_with("status.")) continue;

@@ -7,3 +7,53 @@
   when: they are listed with any selector of equality-based and set-based requirements
   then: the list contains exactly the objects that meet all requirements
   runs_on: [sim, process, remote]
+
+- id: properties/api/server-side-apply
+  level: must
+  source: ["https://kubernetes.io/docs/reference/using-api/server-side-apply/"]
+  given: a built-in object or a custom resource with maps, structs and lists of each topology
+  when: several managers apply and update its fields in any order, with and without force
+  then: conflicts, values and managedFields follow the documented rules after each write
+  runs_on: [sim, process, remote]
+
+- id: properties/api/custom-resource-schemas
+  level: must
+  source: ["https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema"]
+  given: a CRD with a generated structural schema
+  when: custom resources with any values are created
+  then: they are pruned and defaulted as the schema says, and accepted exactly if they then satisfy it
+  runs_on: [sim, process, remote]
+
+- id: properties/api/validation-ratcheting
+  level: must
+  source: ["https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-ratcheting"]
+  since: "1.30"
+  given: a stored custom resource that may violate a generated schema
+  when: any part of it is changed
+  then: the update is accepted exactly if it leaves each invalid part unchanged
+  runs_on: [sim, process, remote]
+
+- id: properties/api/patches
+  level: must
+  source: ["https://kubernetes.io/docs/reference/using-api/api-concepts/#patch-and-apply"]
+  given: a custom resource with any JSON value
+  when: any JSON patch or JSON merge patch is sent for it
+  then: the result is that of RFC 6902 or RFC 7386
+  runs_on: [sim, process, remote]
+
+- id: properties/api/strategic-merge-patch
+  level: must
+  source: ["https://kubernetes.io/docs/tasks/manage-kubernetes-objects/update-api-object-kubectl-patch/"]
+  given: a PodTemplate with maps and lists of each patch strategy
+  when: any strategic merge patch is sent for it
+  then: lists are merged by their keys or replaced, and $retainKeys clears the other fields
+  runs_on: [sim, process, remote]
+
+- id: properties/api/field-selectors
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/overview/working-with-objects/field-selectors/"]
+  since: "1.31"
+  given: pods, Events, Secrets or custom resources whose selectable fields change
+  when: they are listed and watched with any field selector
+  then: lists and watches show exactly the objects that meet all requirements
+  runs_on: [sim, process, remote]
