@@ -43,7 +43,8 @@
       replace: if (!labels.Has(key.AsString())) continue;
       with: continue;
     - in: reference/scheduler/neighbours.cc
-      replace: add(rule["matchLabelKeys"], SelectorOperator::kIn);
+      replace: if (!own.is_null()) requirements.push_back({key.str(), SelectorOperator::kIn, {own.str()}});
+      with: (void)own;
 - name: scheduler-spreads-over-tainted-nodes
   breaks: nodeTaintsPolicy has no effect
   by: [scheduling/spread/can-leave-out-tainted-nodes]

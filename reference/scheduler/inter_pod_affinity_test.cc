@@ -79,16 +79,11 @@ TEST(InterPodAffinity, TermsAreAboutTheNamespaceOfTheirPodUnlessTheyNameOthers) 
   EXPECT_EQ(Decide(Avoiding(App("p", "web"), term), cluster).message, Refused(1, kAvoids));
 }
 
-TEST(InterPodAffinity, LabelKeysCompareWithThePodsOwn) {
-  ClusterState cluster = Holding({Host("a", "1")}, {App("x", "web", "a")});
-  const Value older = App("p", "web");
-  const Value newer = older.With({"metadata", "labels", "version"}, "2");
-  const Value same = Term("web", "host").With("matchLabelKeys", Arr({"version", "absent"}));
-  EXPECT_EQ(Decide(Avoiding(older, same), cluster).node, "");
-  EXPECT_EQ(Decide(Avoiding(newer, same), cluster).node, "a");
-  const Value different = Term("web", "host").With("mismatchLabelKeys", Arr({"version"}));
-  EXPECT_EQ(Decide(Avoiding(older, different), cluster).node, "a");
-  EXPECT_EQ(Decide(Avoiding(newer, different), cluster).node, "");
+TEST(InterPodAffinity, LabelKeysDoNotFollowLaterLabels) {
+  const Value term = Term("web", "host").With("matchLabelKeys", Arr({"version"}));
+  const Value relabelled = Avoiding(App("x", "web", "a"), term).With({"metadata", "labels", "version"}, "2");
+  ClusterState cluster = Holding({Host("a", "1")}, {relabelled});
+  EXPECT_EQ(Decide(App("p", "web"), cluster).node, "");
 }
 
 TEST(InterPodAffinity, APodThatGoesIsAvoidedNoMore) {

@@ -19,28 +19,25 @@ Selector SelectorOf(const Value& object) {
   return selector.ok() ? std::move(*selector) : Selector::Nothing();
 }
 
-// The labelSelector of `rule` together with what its matchLabelKeys and mismatchLabelKeys make of the pod's own labels.
-// Keys that the pod lacks say nothing. (Upstream's apiserver writes them into the selector.)
+// The labelSelector of a spread constraint together with what its matchLabelKeys make of the pod's own labels. Keys
+// that the pod lacks say nothing. The API server writes them into the selector only from 1.34 on.
 Selector SelectorOfRule(const Value& rule, const api::PodView& pod) {
   Selector selector = SelectorOf(rule["labelSelector"]);
   if (selector.selects_nothing()) return selector;
   std::vector<Requirement> requirements = selector.requirements();
-  const auto add = [&](const Value& keys, SelectorOperator op) {
-    for (const Value& key : keys.items()) {
-      const Value& own = pod.Labels()[key.AsString()];
-      if (!own.is_null()) requirements.push_back({key.str(), op, {own.str()}});
-    }
-  };
-  add(rule["matchLabelKeys"], SelectorOperator::kIn);
-  add(rule["mismatchLabelKeys"], SelectorOperator::kNotIn);
+  for (const Value& key : rule["matchLabelKeys"].items()) {
+    const Value& own = pod.Labels()[key.AsString()];
+    if (!own.is_null()) requirements.push_back({key.str(), SelectorOperator::kIn, {own.str()}});
+  }
   return Selector::Of(std::move(requirements));
 }
 
 std::string TextOf(const Selector& selector) { return selector.selects_nothing() ? "-" : selector.ToString(); }
 
+// The API server has merged the label keys of a term into its selector, where they keep their values from that time.
 PodTerm TermOf(const Value& term, const api::PodView& pod, int64_t weight) {
   const Value& by_label = term["namespaceSelector"];
-  PodTerm made{{}, SelectorOf(by_label), SelectorOfRule(term, pod), term["topologyKey"].str(), weight, {}};
+  PodTerm made{{}, SelectorOf(by_label), SelectorOf(term["labelSelector"]), term["topologyKey"].str(), weight, {}};
   for (const Value& name : term["namespaces"].items()) made.namespaces.push_back(name.str());
   if (made.namespaces.empty() && by_label.is_null()) made.namespaces.emplace_back(pod.Namespace());
   made.text = std::to_string(weight) + " " + made.topology_key + " " + Join(made.namespaces, ",") + " " +
