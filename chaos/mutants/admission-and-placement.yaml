@@ -9,7 +9,7 @@
 
 - name: scheduler-forgets-all-host-ports
   breaks: removing a pod frees the host ports of all pods on its node
-  by: [scheduling/fit/host-ports-conflict-by-address-and-protocol]
+  by: [scheduling/fit/host-ports-conflict-by-address-and-protocol, properties/scheduling/host-ports]
   in: reference/scheduler/node_info.cc
   replace: return entry.first == pod->key;
   with: return !entry.first.empty();
@@ -22,7 +22,7 @@
 
 - name: scheduler-ignores-overhead
   breaks: the overhead of a pod is not counted
-  by: [scheduling/fit/adds-overhead-and-earlier-sidecars]
+  by: [scheduling/fit/adds-overhead-and-earlier-sidecars, properties/scheduling/fit]
   in: reference/scheduler/pod_info.cc
   replace: total.Add(overhead);
   with: (void)overhead;
@@ -36,13 +36,13 @@
 
 - name: affinity-adds-own-namespace
   breaks: a term with a namespaceSelector also applies to the namespace of its pod
-  by: [scheduling/neighbours/terms-apply-to-their-namespaces]
+  by: [scheduling/neighbours/terms-apply-to-their-namespaces, properties/scheduling/pod-affinity]
   in: reference/scheduler/neighbours.cc
   replace: '&& by_label.is_null()'
 
 - name: affinity-first-pod-needs-no-domain
   breaks: the first pod of a group is scheduled on a node without the topology label
-  by: [scheduling/neighbours/all-terms-hold-in-their-topology]
+  by: [scheduling/neighbours/all-terms-hold-in-their-topology, properties/scheduling/pod-affinity]
   in: reference/scheduler/inter_pod_affinity.cc
   replace: return has_labels && may_be_first_ &&
   with: return (has_labels || may_be_first_) && may_be_first_ &&
@@ -62,7 +62,7 @@
 
 - name: spread-needs-one-more-domain
   breaks: exactly minDomains domains count as too few
-  by: [scheduling/spread/each-option-changes-the-skew]
+  by: [scheduling/spread/each-option-changes-the-skew, properties/scheduling/topology-spread]
   in: reference/scheduler/pod_topology_spread.cc
   replace: std::cmp_greater_equal(pods.size(), rule.min_domains)
   with: rule.min_domains == 1 || std::cmp_greater(pods.size(), rule.min_domains)
@@ -363,7 +363,7 @@
   with: if (!binding.subjects.empty()) bindings_[key] = std::move(binding);
 - name: spread-excludes-nodes-with-tolerated-taints
   breaks: nodeTaintsPolicy Honor also excludes nodes whose taints the pod tolerates
-  by: [scheduling/spread/counts-nodes-with-tolerated-taints]
+  by: [scheduling/spread/counts-nodes-with-tolerated-taints, properties/scheduling/topology-spread]
   in: reference/scheduler/pod_topology_spread.cc
   replace: '|| api::Tolerated(pod.Spec()["tolerations"], taint)'
 - name: preemption-honors-budgets-of-other-namespaces

@@ -62,7 +62,7 @@
   with: 'for (const Value& requirement : term["matchFields"].items()) { return requirement.is_null();'
 - name: node-affinity-ignores-names
   breaks: a pod that requires a node by its name gets any node
-  by: [scheduling/affinity/may-name-a-nonexistent-node]
+  by: [scheduling/affinity/may-name-a-nonexistent-node, properties/scheduling/node-selection]
   in: reference/scheduler/node_affinity.cc
   replace: if (view.NodeSelector().empty() && required.is_null() && added_[kRequired].is_null()) return nullptr;
   with: if (required["nodeSelectorTerms"][0].Has("matchFields")) return nullptr;

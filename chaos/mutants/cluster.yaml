@@ -120,7 +120,7 @@
   insert: return {};
 - name: scheduler-preempts-all
   breaks: all less important pods leave a node where one had to
-  by: [scheduling/preemption/who-matters-less-makes-room]
+  by: [scheduling/preemption/who-matters-less-makes-room, properties/scheduling/preemption]
   in: reference/scheduler/preemption.cc
   replace: if (filters_.Accept(node)) continue;
 - name: scheduler-gives-made-room-away

@@ -45,7 +45,7 @@
   with: return false;
 - name: scheduler-ignores-taints
   breaks: a pod lands on a node whose taint it does not tolerate
-  by: [scheduling/taints/keep-away-what-does-not-tolerate-them]
+  by: [scheduling/taints/keep-away-what-does-not-tolerate-them, properties/scheduling/node-selection]
   in: reference/scheduler/taint_toleration.cc
   replace: if (Tolerated(tolerations_, taint)) continue;
   with: continue;
@@ -159,7 +159,7 @@
   insert: return {};
 - name: scheduler-needs-no-domains
   breaks: minDomains has no effect
-  by: [scheduling/spread/waits-for-a-zone-that-may-have-more]
+  by: [scheduling/spread/waits-for-a-zone-that-may-have-more, properties/scheduling/topology-spread]
   in: reference/scheduler/pod_topology_spread.cc
   replace: enough &&
 - name: scheduler-spreads-over-all-nodes
@@ -214,7 +214,7 @@
   replace: if (own.Has("cpu")) total.milli_cpu = whole.milli_cpu;
 - name: scheduler-takes-sidecars-for-init-containers
   breaks: a sidecar's room is given away once the other containers run
-  by: [scheduling/fit/counts-init-containers-and-sidecars]
+  by: [scheduling/fit/counts-init-containers-and-sidecars, properties/scheduling/fit]
   in: reference/scheduler/pod_info.cc
   replace: if (!sidecar) return;
   with: return;

@@ -6,7 +6,7 @@
   with: return std::tuple(room.violations, -room.victims[0].priority, sum, room.victims.size());
 - name: scheduler-knows-no-budgets
   breaks: preemption does not look at PodDisruptionBudgets
-  by: [scheduling/preemption/spares-pods-of-a-disruption-budget]
+  by: [scheduling/preemption/spares-pods-of-a-disruption-budget, properties/scheduling/preemption]
   in: reference/scheduler/preemption.cc
   replace: if (--left[i] < 0) return true;
 - name: scheduler-preempts-again

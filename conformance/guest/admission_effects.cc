@@ -52,6 +52,8 @@ constexpr Bearing kBearings[] = {
     {"nodeSelector", "batch/job/may-be-placed- pods/runtime/takes-over- pods/update/removing-the-last-gate-"},
     {"affinity", "apps/daemonset/ nodes/taints/ scheduling/", "affinity"},
     {"affinity topologySpreadConstraints", "scheduling/neighbours/preferred- scheduling/score/ scheduling/spread/"},
+    {"affinity nodeSelector priorityClassName schedulerName schedulingGates topologySpreadConstraints wide-toleration",
+     "properties/scheduling/"},
     // These two are derived from the changes: see NamesOfChange.
     {"wide-toleration",
      "apps/daemonset/ nodes/taints/ pods/admission/tolerates- pods/budget/does-not-hold-taints- "

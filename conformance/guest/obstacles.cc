@@ -167,7 +167,7 @@ std::string ObstacleInEvents(std::string_view id, const TestEnd& failure, const 
     // The taint manager reports with the same reason that it has cancelled a deletion.
     const bool is_taken = std::ranges::count(kTaken, reason) > 0 || Has(message, "low on resource") ||
                           (reason == "TaintManagerEviction" && message.starts_with("Marking for deletion"));
-    const bool is_intended = id.starts_with("nodes/") || id.starts_with("scheduling/") || Has(id, "taint");
+    const bool is_intended = id.starts_with("nodes/") || Has(id, "scheduling/") || Has(id, "taint");
     if (is_taken && !is_intended) return "a pod lost its node during the test: " + std::string(reason) + ", " + message;
   }
   return "";

@@ -1,0 +1,169 @@
+// nodeSelector, required node affinity, taints and tolerations, and unschedulable nodes.
+#include <algorithm>
+
+#include "conformance/properties/scheduling/matching.h"
+#include "conformance/properties/scheduling/stage.h"
+#include "reference/base/strings.h"
+
+namespace kp::conformance::scheduling {
+namespace {
+
+constexpr Rule kSelector{"A pod goes only to nodes that have all labels of its nodeSelector.",
+                         "concepts/scheduling-eviction/assign-pod-node/#nodeselector"};
+constexpr Rule kAffinity{
+    "A pod goes only to nodes that meet all requirements of at least one term of its required node affinity. An empty "
+    "term matches no node.",
+    "reference/kubernetes-api/workload-resources/pod-v1/#NodeAffinity"};
+constexpr Rule kTaints{
+    "A pod goes only to nodes whose NoSchedule and NoExecute taints it tolerates, by key, value and effect.",
+    "concepts/scheduling-eviction/taint-and-toleration/#concepts"};
+constexpr Rule kCordon{"An unschedulable node gets only pods that tolerate the taint node.kubernetes.io/unschedulable.",
+                       "concepts/workloads/controllers/daemonset/#taints-and-tolerations"};
+constexpr Rule kPossible{
+    "A pod can go to each node that it selects and whose taints it tolerates. Preferences exclude no node.",
+    "concepts/scheduling-eviction/assign-pod-node/#node-affinity"};
+constexpr Rule kComparison{"Gt requires that the pod's value is greater than the node's label, and Lt that it is less.",
+                           "concepts/scheduling-eviction/assign-pod-node/#operators"};
+constexpr Rule kValidValues{"In and NotIn need values, Exists and DoesNotExist take none, and Gt and Lt take one.",
+                            "reference/kubernetes-api/common-definitions/node-selector-requirement/"};
+constexpr Rule kValidToleration{"A toleration without a key needs the operator Exists, and that takes no value.",
+                                "concepts/scheduling-eviction/taint-and-toleration/#concepts"};
+
+constexpr char kNodes[] = R"([
+  {labels: {$W/a: '5', $W/b: x}},
+  {labels: {$W/a: '10', $W/b: ''}},
+  {labels: {$W/a: x}, taints: [{key: $W/a, value: x, effect: PreferNoSchedule}]},
+  {labels: {$W/b: '5'}, taints: [{key: $W/a, value: x, effect: NoSchedule}]},
+  {labels: {$W/a: '05', $W/b: x}, taints: [{key: $W/a, effect: NoExecute}]},
+  {labels: {$W/a: ''}, taints: [{key: $W/a, value: x, effect: NoExecute}, {key: $W/a, value: z, effect: NoSchedule}]},
+  {labels: {$W/a: '9'}, taints: [{key: $W/a, value: x, effect: PreferNoSchedule}, {key: $W/b, effect: NoSchedule}]},
+  {labels: {$W/a: '5'}, unschedulable: true}])";
+
+Value DrawRequirement(Draw& draw) {
+  const std::string op = draw.Text("operator", {"In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"});
+  const Value requirement = Obj({{"key", draw.Pick("key", {"$W/a", "$W/a", "$W/b"})}, {"operator", op}});
+  if (op.ends_with("In")) return requirement.With("values", draw.Subset("values", {"5", "x", "", "10"}, 1));
+  if (op.size() > 2) return requirement;
+  return requirement.With("values",
+                          Arr({draw.Pick("bound", {"5", "0", "4", "6", "9", "10", "010", "4294967296", "x"})}));
+}
+
+Value DrawName(Draw& draw) {
+  return Obj({{"key", "metadata.name"},
+              {"operator", draw.Pick("operator", {"In", "NotIn"})},
+              {"values", Arr({draw.Pick("node", {"$0", "$1", "$3", "$7", "$T"})})}});
+}
+
+Value DrawTerm(Draw& draw) {
+  Value term = Value::EmptyObject();
+  const std::string kind = draw.Text("kind", {"labels", "labels", "labels", "labels", "name", "both", "both", "empty"});
+  if (kind == "labels" || kind == "both")
+    term = term.With("matchExpressions", draw.List("labels", 1, 2, DrawRequirement));
+  if (kind == "name" || kind == "both") term = term.With("matchFields", draw.List("names", 1, 2, DrawName));
+  return term;
+}
+
+Value DrawToleration(Draw& draw) {
+  Value toleration = Value::EmptyObject();
+  draw.Set(toleration, "key", {"$W/a", "$W/a", "$W/a", "$W/b", "node.kubernetes.io/unschedulable", nullptr});
+  draw.Set(toleration, "operator", {"Exists", "Equal", nullptr});
+  if (!toleration.Has("key")) toleration = toleration.With("operator", "Exists");
+  if (toleration["operator"] != Value("Exists")) draw.Set(toleration, "value", {nullptr, "x", "x", "z"});
+  draw.Set(toleration, "effect", {nullptr, nullptr, "NoSchedule", "NoExecute", "PreferNoSchedule"});
+  if (toleration["effect"] == Value("NoExecute")) draw.Set(toleration, "tolerationSeconds", {nullptr, 3600, 0});
+  return toleration;
+}
+
+Value DrawArrival(Draw& draw) {
+  Value spec = Obj({{"tolerations", draw.List("tolerations", 0, 4, DrawToleration)}});
+  if (draw.Flag("selects", 4)) {
+    draw.Set(spec, "nodeSelector",
+             {Yaml("{}"), Yaml("{$W/a: '5'}"), Yaml("{$W/b: x}"), Yaml("{$W/b: ''}"), Yaml("{$W/a: '5', $W/b: x}")});
+  }
+  if (!draw.Flag("anywhere", 3)) {
+    spec = spec.With({"affinity", "nodeAffinity", kRequired, "nodeSelectorTerms"}, draw.List("terms", 1, 3, DrawTerm));
+  }
+  if (draw.Flag("prefers", 8)) {
+    const Value preference =
+        draw.Pick("preference", {Yaml("{matchExpressions: [{key: $W/b, operator: Exists}]}"),
+                                 Yaml("{matchFields: [{key: metadata.name, operator: In, values: [$1]}]}")});
+    spec = spec.With({"affinity", "nodeAffinity", kPreferred}, Arr({Obj({{"weight", 1}, {"preference", preference}})}));
+  }
+  return Obj({{"spec", spec}, {"choice", draw.Between("choice", 0, 23)}});
+}
+
+Value DrawSelection(Draw& draw) {
+  const auto requirement = [](Draw& inner) {
+    return inner
+        .Pick("flaw",
+              {Yaml("{operator: In}"), Yaml("{operator: NotIn, values: []}"), Yaml("{operator: Exists, values: [x]}"),
+               Yaml("{operator: DoesNotExist, values: [x]}"), Yaml("{operator: Gt}"),
+               Yaml("{operator: Lt, values: ['1', '2']}"), Yaml("{operator: Equal, values: [x]}")})
+        .With("key", "$W/a");
+  };
+  const auto toleration = [](Draw& inner) {
+    return inner.Pick("flaw", {Yaml("{operator: Equal}"), Yaml("{effect: NoSchedule}"),
+                               Yaml("{key: $W/a, operator: Exists, value: x}")});
+  };
+  return Obj({{"arrivals", draw.List("arrivals", 1, 40, DrawArrival)},
+              {"invalidRequirements", draw.List("invalidRequirements", 0, 3, requirement)},
+              {"invalidTolerations", draw.List("invalidTolerations", 0, 2, toleration)},
+              {"compares", draw.Flag("compares", 4)}});
+}
+
+Value PodRequiring(const Value& requirement) {
+  return Value().With({"spec", "affinity", "nodeAffinity", kRequired, "nodeSelectorTerms"},
+                      Arr({Obj({{"matchExpressions", Arr({requirement})}})}));
+}
+
+std::optional<Verdict> Judge(const Value& spec, const Value& node) {
+  if (!MeetsNodeSelector(spec, node)) return Verdict{false, kSelector};
+  if (!MeetsNodeAffinity(spec, node)) return Verdict{false, kAffinity};
+  for (const Value& taint : node["taints"].items()) {
+    if (taint["effect"] != Value("PreferNoSchedule") && !Tolerates(spec, taint)) return Verdict{false, kTaints};
+  }
+  if (node.Has("unschedulable") &&
+      !Tolerates(spec, Yaml("{key: node.kubernetes.io/unschedulable, effect: NoSchedule}"))) {
+    return Verdict{false, kCordon};
+  }
+  // One sentence keeps a pod with a bound that is no integer from all nodes, and another lets any of its terms match.
+  for (const Value& term : spec.At({"affinity", "nodeAffinity", kRequired, "nodeSelectorTerms"}).items()) {
+    for (const Value& each : term["matchExpressions"].items()) {
+      const bool compares = each["operator"] == Value("Gt") || each["operator"] == Value("Lt");
+      if (compares && !ParseInt(each["values"][0].AsString())) return {};
+    }
+  }
+  return Verdict{true, kPossible};
+}
+
+void CheckSelection(Trial&, Stage& stage, const Value& input) {
+  for (const Value& each : input["invalidRequirements"].items()) stage.Refuse(PodRequiring(each), kValidValues);
+  for (const Value& each : input["invalidTolerations"].items()) {
+    stage.Refuse(Value().With({"spec", "tolerations"}, Arr({each})), kValidToleration);
+  }
+  stage.Sync();
+  for (const Value& pod : input["arrivals"].items()) {
+    stage.Place(pod, [&](const Value& node) { return Judge(pod["spec"], node); });
+  }
+  // The checks above follow the API reference, where the operator relates the label to the value. The table of
+  // operators has the opposite direction.
+  if (!input["compares"].AsBool()) return;
+  stage.Place(PodRequiring(stage.Filled(Yaml("{key: $W/a, operator: Gt, values: ['6']}"))), [&](const Value& node) {
+    const Verdict by_table{true, kComparison, "node-affinity-compares-the-other-way"};
+    return &node == stage.nodes().data() ? std::optional(by_table) : std::nullopt;
+  });
+}
+
+}  // namespace
+
+BEHAVIOUR("properties/scheduling/node-selection") {
+  CheckOnStage(t, World(t, {.nodes = Yaml(kNodes)}),
+               {.generate = DrawSelection,
+                .outcomes = {"bound", "unschedulable", "invalid"},
+                .covers = {{client::kPods, "spec.affinity.nodeAffinity"}, {client::kPods, "spec.tolerations"}},
+                .trials = 18,
+                .at_once = 6},
+               CheckSelection);
+}
+
+}  // namespace kp::conformance::scheduling

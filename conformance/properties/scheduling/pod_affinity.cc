@@ -1,0 +1,197 @@
+// Required inter-pod affinity and anti-affinity.
+#include <algorithm>
+
+#include "conformance/properties/scheduling/matching.h"
+#include "conformance/properties/scheduling/stage.h"
+
+namespace kp::conformance::scheduling {
+namespace {
+
+constexpr std::string_view kPage = "concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity";
+constexpr std::string_view kReference = "reference/kubernetes-api/workload-resources/pod-v1/#PodAffinity";
+constexpr Rule kNear{
+    "Each required affinity term allows the nodes in the domains of the pods that it selects. The pod can go to the "
+    "nodes that all terms allow, unless required anti-affinity forbids it.",
+    kReference};
+constexpr Rule kFirst{
+    "A pod that matches its own affinity terms can go to any node with their topology keys, if no other pod in the "
+    "cluster matches.",
+    "concepts/scheduling-eviction/assign-pod-node/#scheduling-a-group-of-pods-with-inter-pod-affinity-to-themselves"};
+constexpr Rule kApart{
+    "A pod does not join the domain of a pod that its required anti-affinity selects, or whose required anti-affinity "
+    "selects it.",
+    kPage};
+constexpr Rule kValid{
+    "A term has a topologyKey. matchLabelKeys and mismatchLabelKeys need a labelSelector, and share no key with it.",
+    kReference};
+
+constexpr char kNodes[] = R"([
+  {labels: {$W/zone: a, $W/rack: a}}, {labels: {$W/zone: a, $W/rack: b}}, {labels: {$W/zone: b, $W/rack: a}},
+  {labels: {$W/zone: b}}, {labels: {$W/zone: '', $W/rack: c}}, {labels: {$W/rack: c}}, {labels: {}}])";
+
+Value DrawTerm(Draw& draw) {
+  Value term = Obj({{"labelSelector", draw.One("labelSelector", DrawPodSelector)}});
+  draw.Set(term, "topologyKey", {"$W/zone", "$W/rack", "$W/host"});
+  draw.Set(term, "namespaces",
+           {nullptr, nullptr, nullptr, Arr({}), Arr({"$NS"}), Arr({"$OTHER"}), Arr({"$OTHER", "$NS"})});
+  draw.Set(term, "namespaceSelector",
+           {nullptr, nullptr, nullptr, nullptr, Yaml("{}"), Yaml("{matchLabels: {kubeproof.test/team: blue}}"),
+            Yaml("{matchLabels: {kubeproof.test/team: red}}"),
+            Yaml("{matchExpressions: [{key: kubeproof.test/team, operator: DoesNotExist}]}")});
+  const Value keys = draw.Pick("keys", {nullptr, nullptr, "matchLabelKeys", "mismatchLabelKeys"});
+  if (!keys.is_null()) draw.Set(term, keys.AsString(), {Arr({"rev"}), Arr({"absent", "rev"}), Arr({"rev", "app"})});
+  if (!draw.Flag("unusual", 15)) return term;
+  const Value change = draw.Pick("change", {Yaml("{labelSelector: null}"), Yaml("{topologyKey: ''}"),
+                                            Yaml("{labelSelector: {}, matchLabelKeys: [trial]}")});
+  for (const api::Member& field : change.members()) term = term.With(field.key.text(), field.value);
+  return term;
+}
+
+// Nothing for a valid pod. Otherwise, the name of a known contradiction or "".
+std::optional<std::string_view> Flaw(const Value& pod) {
+  std::optional<std::string_view> flaw;
+  for (const api::Member& kind : pod["spec"]["affinity"].members()) {
+    std::vector<Value> terms(kind.value[kRequired].items().begin(), kind.value[kRequired].items().end());
+    for (const Value& each : kind.value[kPreferred].items()) terms.push_back(each["podAffinityTerm"]);
+    for (const Value& term : terms) {
+      if (term["topologyKey"].empty()) return "";
+      for (const std::string_view list : {"matchLabelKeys", "mismatchLabelKeys"}) {
+        for (const Value& key : term[list].items()) {
+          if (term["labelSelector"].is_null()) return "";
+          if (!Mentions(term["labelSelector"], key)) continue;
+          if (list == "matchLabelKeys" && pod["labels"].Has(key.AsString())) return "";
+          flaw = "affinity-accepts-key-in-selector-and-label-keys";
+        }
+      }
+    }
+  }
+  return flaw;
+}
+
+// Each kind of required terms occurs once in `one_in` pods.
+Value DrawPod(Draw& draw, size_t one_in) {
+  Value pod = Obj({{"labels", DrawPodLabels(draw)}});
+  for (const std::string kind : {"podAffinity", "podAntiAffinity"}) {
+    if (draw.Flag(kind, one_in))
+      pod = pod.With({"spec", "affinity", kind, kRequired}, draw.List(kind + "-terms", 1, 2, DrawTerm));
+    if (!draw.Flag("preferred-" + kind, 10)) continue;
+    const Value preferred =
+        Obj({{"weight", 1}, {"podAffinityTerm", draw.One("preferred-" + kind + "-term", DrawTerm)}});
+    pod = pod.With({"spec", "affinity", kind, kPreferred}, Arr({preferred}));
+  }
+  return pod;
+}
+
+Value DrawResident(Draw& draw) {
+  Value pod = DrawPod(draw, 3).With("node", draw.Between("node", 0, 6)).With("fate", DrawFate(draw));
+  draw.Set(pod, "namespace", {nullptr, nullptr, "$OTHER"});
+  return Flaw(pod) ? pod.Without("spec") : pod;
+}
+
+Value DrawNeighbours(Draw& draw) {
+  const auto arrival = [](Draw& inner) { return DrawPod(inner, 2).With("choice", inner.Between("choice", 0, 11)); };
+  return Obj(
+      {{"residents", draw.List("residents", 0, 8, DrawResident)}, {"arrivals", draw.List("arrivals", 1, 18, arrival)}});
+}
+
+struct Neighbourhood {
+  const Stage& stage;
+  std::string other_namespace;
+  Value pod;
+
+  // Whether a term of the pod `owner` selects the pod `other`.
+  bool Finds(const Value& owner, const Value& term, const Value& other) const {
+    const Value& ns = other["namespace"];
+    const Value ns_labels = ns.AsString() == other_namespace ? Yaml("{kubeproof.test/team: blue}") : Value();
+    const bool is_in_scope =
+        term["namespaces"].empty() && !term.Has("namespaceSelector")
+            ? ns == owner["namespace"]
+            : std::ranges::count(term["namespaces"].items(), ns) > 0 || Selects(term["namespaceSelector"], ns_labels);
+    return is_in_scope && Selects(MergedSelector(term, owner["firstLabels"]), other["labels"]);
+  }
+
+  bool Shares(const Value& term, const Value& node, const Value& other) const {
+    const Value& domain = node["labels"][term["topologyKey"].AsString()];
+    return !domain.is_null() && domain == stage.NodeOf(other)["labels"][term["topologyKey"].AsString()];
+  }
+
+  bool Repels(const Value& node, const Value& other) const {
+    const auto avoids = [&](const Value& owner, const Value& avoided) {
+      return std::ranges::any_of(
+          owner.At({"spec", "affinity", "podAntiAffinity", kRequired}).items(),
+          [&](const Value& term) { return Shares(term, node, other) && Finds(owner, term, avoided); });
+    };
+    return avoids(pod, other) || avoids(other, pod);
+  }
+
+  std::optional<Verdict> Judge(const Value& node) const {
+    std::vector<Value> running = stage.pods();
+    std::erase_if(running, HasFinished);
+    const auto any_pod = [&](const auto& holds) { return std::ranges::any_of(running, holds); };
+    if (any_pod([&](const Value& other) { return Repels(node, other); })) return Verdict{false, kApart};
+
+    const auto terms = pod.At({"spec", "affinity", "podAffinity", kRequired}).items();
+    const auto all_terms = [&](const auto& holds) { return std::ranges::all_of(terms, holds); };
+    const auto has_key = [](const Value& at, const Value& term) {
+      return at["labels"].Has(term["topologyKey"].AsString());
+    };
+    const auto matches_all = [&](const Value& other) {
+      return all_terms([&](const Value& term) { return Finds(pod, term, other); });
+    };
+    const auto is_near = [&](const auto& counts) {
+      return all_terms([&](const Value& term) {
+        return any_pod([&](const Value& other) { return Shares(term, node, other) && counts(term, other); });
+      });
+    };
+    if (is_near([&](const Value&, const Value& other) { return matches_all(other); })) return Verdict{true, kNear};
+    const bool is_allowed = is_near([&](const Value& term, const Value& other) { return Finds(pod, term, other); });
+    const bool may_be_first = matches_all(pod) && all_terms([&](const Value& term) { return has_key(node, term); });
+    const bool has_group = any_pod([&](const Value& other) {
+      return matches_all(other) && !all_terms([&](const Value& term) { return !has_key(stage.NodeOf(other), term); });
+    });
+    if (!may_be_first || has_group) {
+      return Verdict{is_allowed, kNear, is_allowed ? "affinity-terms-need-one-pod-for-all" : ""};
+    }
+    if (is_allowed) return Verdict{true, kNear};
+    if (any_pod(matches_all)) return Verdict{false, kFirst, "affinity-first-pod-ignores-pods-without-domain"};
+    // The text does not say whether a finished pod, or one that matches only some terms, belongs to the group.
+    const bool has_relative = std::ranges::any_of(stage.pods(), [&](const Value& other) {
+      return !all_terms([&](const Value& term) { return !Finds(pod, term, other); });
+    });
+    return has_relative ? std::nullopt : std::optional(Verdict{true, kFirst});
+  }
+};
+
+}  // namespace
+
+BEHAVIOUR("properties/scheduling/pod-affinity") {
+  const World world(t, {.nodes = Yaml(kNodes), .other_namespace = Yaml("{kubeproof.test/team: blue}")});
+  const Value avoiding =
+      Pod("a").With({"spec", "affinity", "podAntiAffinity", kRequired}, Yaml("[{topologyKey: kubeproof.test/zone}]"));
+  if (const auto tried = t.Create(client::kPods, avoiding, {.dry_run = true});
+      !tried.ok() && tried.error().code() == 403) {
+    t.NotApplicable("admission limits the topology keys of anti-affinity: " + tried.error().message());
+  }
+  const auto check = [&](Trial& trial, Stage& stage, const Value& input) {
+    stage.Populate(input["residents"]);
+    stage.Sync();
+    for (const Value& pod : input["arrivals"].items()) {
+      if (const std::optional<std::string_view> flaw = Flaw(pod)) {
+        stage.Refuse(pod, kValid, *flaw);
+        continue;
+      }
+      const Neighbourhood around{stage, world.other_namespace,
+                                 pod.With("namespace", trial.ns()).With("firstLabels", pod["labels"])};
+      stage.Place(pod, [&](const Value& node) { return around.Judge(node); });
+    }
+  };
+  CheckOnStage(
+      t, world,
+      {.generate = DrawNeighbours,
+       .outcomes = {"bound", "unschedulable", "invalid"},
+       .covers = {{client::kPods, "spec.affinity.podAffinity"}, {client::kPods, "spec.affinity.podAntiAffinity"}},
+       .trials = 36},
+      check);
+}
+
+}  // namespace kp::conformance::scheduling
