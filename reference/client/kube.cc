@@ -6,6 +6,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/utf8.h"
 #include "reference/base/strings.h"
+#include "reference/client/client_options.h"
 #include "reference/client/exec_call.h"
 #include "reference/client/gzip.h"
 #include "reference/client/received.h"
@@ -231,20 +232,20 @@ class WatchCall : public KubeWatch, private transport::HttpStreamHandler {
   std::unique_ptr<transport::HttpCall> call_;
 };
 
-class HttpKubeClient : public KubeClient, public StreamingClient, public transport::Renewable {
+class HttpKubeClient : public KubeClient, public StreamingClient, public KeepsOptions, public transport::Renewable {
  public:
   // `proxied` is null, or what `env` refers to.
   HttpKubeClient(runtime::Env& env, std::unique_ptr<runtime::Env> proxied, std::unique_ptr<transport::HttpClient> http,
                  const KubeClientOptions& options)
       : proxied_(std::move(proxied)),
         env_(env),
-        servers_(options.servers),
+        options_(options),
         base_(PlaceOfServer(options.servers.empty() ? "" : options.servers[0]).path),
         host_(HostHeaderOf(options)),
-        tls_(options.tls),
         http_(std::move(http)),
-        identity_(IdentityOf(options)),
-        timeout_(options.timeout) {}
+        identity_(IdentityOf(options)) {}
+
+  const KubeClientOptions* options() const override { return &options_; }
 
   void Get(const ObjectRef& ref, ObjectDone done) override { Call("GET", PathOf(ref), "", "", std::move(done)); }
 
@@ -303,8 +304,9 @@ class HttpKubeClient : public KubeClient, public StreamingClient, public transpo
     HttpClientRequest request = MakeRequest("GET", target, "", "application/json, */*", "");
     Random keys = env_.random().Fork("client/websocket");
     wire::AddWebSocketRequest(protocols, keys, request.headers);
-    const std::string& server = servers_[++last_socket_ % servers_.size()];
-    return transport::DialUpgrade(env_, PlaceOfServer(server).address, tls_, std::move(request), std::move(done));
+    const std::string& server = options_.servers[++last_socket_ % options_.servers.size()];
+    return transport::DialUpgrade(env_, PlaceOfServer(server).address, options_.tls, std::move(request),
+                                  std::move(done));
   }
 
   std::unique_ptr<transport::HttpCall> Relay(HttpClientRequest request,
@@ -326,7 +328,7 @@ class HttpKubeClient : public KubeClient, public StreamingClient, public transpo
 
   Status Renew(const transport::TlsOptions& tls) override {
     const Status renewed = transport::RenewCertificate(*http_, tls);
-    if (renewed.ok()) tls_ = tls;
+    if (renewed.ok()) options_.tls = tls;
     return renewed;
   }
 
@@ -337,7 +339,7 @@ class HttpKubeClient : public KubeClient, public StreamingClient, public transpo
     request.method = std::move(method);
     request.target = base_ + target;
     request.body = std::move(body);
-    request.timeout = timeout_;
+    request.timeout = options_.timeout;
     if (!host_.empty()) request.headers.Add("host", host_);
     if (!accept.empty()) request.headers.Add("accept", accept);
     if (!content_type.empty()) request.headers.Add("content-type", content_type);
@@ -357,7 +359,7 @@ class HttpKubeClient : public KubeClient, public StreamingClient, public transpo
   // Only the pages of lists are large enough to be worth compressing. The simulator's servers do not compress.
   void Send(HttpClientRequest request, Completion<Result<HttpResponse>> done) {
     const auto has = [&](const char* text) { return request.target.find(text) != std::string::npos; };
-    const bool wants_gzip = request.method == "GET" && tls_.mode != transport::TlsOptions::Mode::kPassThrough &&
+    const bool wants_gzip = request.method == "GET" && options_.tls.mode != transport::TlsOptions::Mode::kPassThrough &&
                             (has("?limit=") || has("&limit="));
     if (!wants_gzip) return http_->Send(std::move(request), std::move(done));
     request.headers.Add("accept-encoding", "gzip");
@@ -367,16 +369,14 @@ class HttpKubeClient : public KubeClient, public StreamingClient, public transpo
 
   const std::unique_ptr<runtime::Env> proxied_;
   runtime::Env& env_;
-  const std::vector<std::string> servers_;
+  KubeClientOptions options_;
   const std::string base_;  // in front of each path
   const std::string host_;  // "": the transport chooses it
-  transport::TlsOptions tls_;
   uint64_t last_exec_ = 0;
   uint64_t last_socket_ = 0;
   std::map<uint64_t, std::unique_ptr<ExecCall>> execs_;
   std::unique_ptr<transport::HttpClient> http_;
   const std::vector<std::pair<std::string, std::string>> identity_;  // headers
-  Duration timeout_;
   Alive alive_;
 };
 

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "reference/client/client_options.h"
 #include "reference/client/exec_call.h"
 #include "reference/client/paging.h"
 #include "reference/client/refusal.h"
@@ -36,12 +37,14 @@ struct Tries {
   size_t client = 0;  // by which it was sent
 };
 
-class PatientClient final : public KubeClient, public StreamingClient {
+class PatientClient final : public KubeClient, public StreamingClient, public KeepsOptions {
  public:
   PatientClient(runtime::Env& env, std::unique_ptr<KubeClient> client, Renewal renew)
       : env_(env), renew_(std::move(renew)) {
     clients_.push_back(std::move(client));
   }
+
+  const KubeClientOptions* options() const override { return OptionsOf(*clients_.back()); }
 
   void Get(const ObjectRef& ref, ObjectDone done) override {
     Ask<Value>([ref](KubeClient& client, ObjectDone told) { client.Get(ref, std::move(told)); }, done,
