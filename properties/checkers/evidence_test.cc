@@ -53,7 +53,7 @@ TEST(Evidence, OneKindOfOperationShowsNothing) {
       {{"bank", "bank:100"}, "read", "null", R"({"a": 100})"},
       {{"unique-ids"}, "generate", "null", "1"},
       {{"revisions", "lease", "watch"}, "grant", R"({"ttl": 5})", R"({"lease": 1, "ttl": 5})"},
-      {{"kube-binding", "kube-quota", "kube-watch", "kube-concurrency", "kube-identity"},
+      {{"kube-binding", "kube-quota", "kube-watch", "kube-concurrency", "kube-identity", "kube-versions"},
        "create",
        "{}",
        R"({"metadata": {"name": "a", "uid": "a", "resourceVersion": "2"}})"},

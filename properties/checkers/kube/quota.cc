@@ -47,8 +47,23 @@ struct Turn {
   const std::string* key;
 };
 
+// By UID: the newest version of a list that has the object.
+using LastListed = std::map<std::string, int64_t>;
+
+LastListed ListedIn(const std::vector<Operation>& operations) {
+  LastListed listed;
+  for (const Operation& operation : operations) {
+    for (const Value& item : operation.output["items"].items()) {
+      int64_t& last = listed[item["metadata"]["uid"].str()];
+      last = std::max(last, NumberOf(operation.output["resourceVersion"]));
+    }
+  }
+  listed.erase("");
+  return listed;
+}
+
 void AddTurns(const std::string& key, const std::map<int64_t, Change>& changes, std::string_view limited,
-              std::vector<Turn>& turns) {
+              const LastListed& listed, std::vector<Turn>& turns) {
   for (auto change = changes.begin(); change != changes.end();) {
     const Value uid = change->second.value.At({"metadata", "uid"});
     const auto first = change;
@@ -56,7 +71,8 @@ void AddTurns(const std::string& key, const std::map<int64_t, Change>& changes, 
     for (; change != changes.end() && change->second.value.At({"metadata", "uid"}) == uid; ++change) {
       if (end == 0 && (change->second.deleted || Ended(change->second.value))) end = change->first;
     }
-    if (end == 0) end = std::prev(change)->first + 1;
+    const auto last = listed.find(uid.str());
+    if (end == 0) end = std::max(std::prev(change)->first, last == listed.end() ? 0 : last->second) + 1;
     const int64_t amount = AmountOf(limited, ResourceOf(key), first->second.value);
     if (amount == 0 || end <= first->first) continue;
     turns.push_back({first->first, true, amount, &key});
@@ -86,7 +102,7 @@ std::set<std::pair<std::string, int64_t>> CreationsIn(const std::vector<Operatio
 class Quotas {
  public:
   explicit Quotas(const std::vector<Operation>& operations)
-      : log_(ReadLog(operations)), creations_(CreationsIn(operations)) {}
+      : log_(ReadLog(operations)), creations_(CreationsIn(operations)), listed_(ListedIn(operations)) {}
 
   Verdict Take() {
     for (const auto& [key, changes] : log_.keys()) {
@@ -121,7 +137,7 @@ class Quotas {
     std::vector<Turn> turns;
     for (const auto& [key, changes] : log_.keys()) {
       if (std::string_view(key).substr(ResourceOf(key).size()).starts_with(name_space)) {
-        AddTurns(key, changes, limited, turns);
+        AddTurns(key, changes, limited, listed_, turns);
       }
     }
     std::sort(turns.begin(), turns.end(), [](const Turn& a, const Turn& b) {
@@ -150,6 +166,7 @@ class Quotas {
 
   Log log_;
   const std::set<std::pair<std::string, int64_t>> creations_;
+  const LastListed listed_;
   size_t quotas_ = 0;
   size_t created_ = 0;
   size_t limited_ = 0;

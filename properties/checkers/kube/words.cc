@@ -1,16 +1,36 @@
 #include "properties/checkers/kube/words.h"
 
+#include <algorithm>
 #include <charconv>
 
 namespace kp::checkers::kube {
 
 using api::Value;
 
-int64_t VersionOf(const Value& object) {
-  const std::string_view text = object.At({"metadata", "resourceVersion"}).AsString();
-  int64_t version = 0;
-  std::from_chars(text.data(), text.data() + text.size(), version);
-  return version;
+int64_t NumberOf(const Value& version) {
+  const std::string_view text = version.AsString();
+  int64_t number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return number;
+}
+
+int64_t VersionOf(const Value& object) { return NumberOf(object.At({"metadata", "resourceVersion"})); }
+
+bool Selects(const Value& input, const Value& object) {
+  const Value& metadata = object["metadata"];
+  if (!input["name"].empty() && input["name"] != metadata["name"]) return false;
+  return std::ranges::all_of(input["labels"].members(), [&](const api::Member& label) {
+    return metadata["labels"].Get(label.key) == label.value;
+  });
+}
+
+bool BeginsWithState(const Value& input) {
+  return input["sendInitialEvents"].AsBool(NumberOf(input["resourceVersion"]) == 0);
+}
+
+bool EndsInitialEvents(const Value& event) {
+  return event["type"] == Value("BOOKMARK") &&
+         event.At({"object", "metadata", "annotations", "k8s.io/initial-events-end"}) == Value("true");
 }
 
 std::string_view ResourceOf(std::string_view key) { return key.substr(0, key.find('/')); }
@@ -40,6 +60,8 @@ Log ReadLog(const std::vector<Operation>& operations) {
     } else if (operation.function == "watch") {
       for (const Value& event : output["events"].items()) {
         const std::string_view type = event["type"].AsString();
+        // The object may only have stopped matching.
+        if (type == "DELETED" && HasSelector(operation.input)) continue;
         if (type != "BOOKMARK" && type != "ERROR") add(operation, event["object"], type == "DELETED");
       }
     } else if (operation.function != "delete" && operation.function != "run") {
