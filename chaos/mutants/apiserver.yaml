@@ -16,7 +16,10 @@
   with: if (false)
 - name: apiserver-bookmark-ahead
   breaks: a bookmark promises versions that are still to come
-  by: [api/watch/bookmark-ends-the-initial-events, api/watch/bookmarks-cover-what-was-sent-and-no-more]
+  by:
+    - api/watch/bookmark-ends-the-initial-events
+    - api/watch/bookmarks-cover-what-was-sent-and-no-more
+    - histories/watches/deliver-each-change-once-and-in-order
   in: reference/apiserver/storage/watch_stream.cc
   function: SendBookmark
   insert: revision += 1000;
@@ -28,13 +31,19 @@
   with: (void)cursor_;
 - name: apiserver-ignores-resource-version
   breaks: an update of an old version overwrites a newer one
-  by: [api/object/stale-update-conflicts-and-changes-nothing, api/object/stale-patch-conflicts-and-changes-nothing]
+  by:
+    - api/object/stale-update-conflicts-and-changes-nothing
+    - api/object/stale-patch-conflicts-and-changes-nothing
+    - histories/objects/conditional-writes-are-linearizable
+    - histories/leases/have-one-holder-at-a-time
   in: reference/apiserver/rest/update.cc
   replace: return ApiStatus::Conflict(kind.gvk.group, kind.plural, name);
   with: return {};
 - name: apiserver-list-is-one-behind
   breaks: a list does not see the write before it
-  by: [api/list/shows-every-acknowledged-write]
+  by:
+    - api/list/shows-every-acknowledged-write
+    - histories/versions/reads-are-as-new-as-requested
   in: reference/apiserver/storage/lister.cc
   before: if (options.freshness == Freshness::kExact)
   insert: |-
@@ -54,7 +63,9 @@
   with: return Decision::Delete(current);
 - name: apiserver-watch-drops-event-on-resync
   breaks: a watch from an older version misses events
-  by: [api/watch/resumes-from-any-version]
+  by:
+    - api/watch/resumes-from-any-version
+    - histories/watches/deliver-each-change-once-and-in-order
   in: reference/apiserver/storage/watch_cache.cc
   changes:
     - replace: (first, history_.end())
@@ -212,7 +223,9 @@
   replace: HooksOf(*call->kind).create_on_update &&
 - name: apiserver-exact-list-is-recent
   breaks: a list of an exact version shows the latest state
-  by: [api/list/exact-version-shows-the-past]
+  by:
+    - api/list/exact-version-shows-the-past
+    - histories/versions/reads-are-as-new-as-requested
   in: reference/apiserver/storage/lister.cc
   replace: if (options.freshness == Freshness::kExact) work->read_revision = options.revision;
 - name: apiserver-puts-anywhere
@@ -251,7 +264,9 @@
   with: if (false)
 - name: apiserver-ignores-preconditions
   breaks: a delete ignores its preconditions
-  by: [api/delete/preconditions-must-hold]
+  by:
+    - api/delete/preconditions-must-hold
+    - histories/objects/conditional-writes-are-linearizable
   in: reference/apiserver/rest/object_delete.cc
   function: CheckPreconditions
   insert: return {};
@@ -295,7 +310,9 @@
   replace: 'for (Value& item : items) item = api::PartialObjectMetadata(item, form.table_version);'
 - name: apiserver-no-initial-bookmark
   breaks: no bookmark ends the initial events of a watch
-  by: [api/watch/bookmark-ends-the-initial-events]
+  by:
+    - api/watch/bookmark-ends-the-initial-events
+    - histories/watches/initial-events-are-one-snapshot
   in: reference/apiserver/storage/watch_stream.cc
   replace: if (std::exchange(request_.mark_initial_end, false)) SendBookmark(request_.revision, true);
 - name: apiserver-no-name-label
@@ -306,7 +323,10 @@
   insert: return object;
 - name: apiserver-pages-drift
   breaks: the pages of a list show different versions
-  by: [api/list/forgotten-versions-are-410, api/list/pages-show-one-state-of-the-store]
+  by:
+    - api/list/forgotten-versions-are-410
+    - api/list/pages-show-one-state-of-the-store
+    - histories/lists/pages-are-one-snapshot
   in: reference/apiserver/storage/lister.cc
   changes:
     - replace: work->read_revision = std::max<int64_t>(0, options.from->revision);
@@ -432,7 +452,10 @@
   insert: return object;
 - name: apiserver-uid-is-the-name
   breaks: objects of one name have one uid
-  by: [api/object/recreated-object-has-another-uid]
+  by:
+    - api/object/recreated-object-has-another-uid
+    - histories/versions/writes-return-their-own
+    - histories/allocations/generated-names-and-uids-are-unique
   in: reference/apiserver/rest/metadata_rules.cc
   replace: random.Uuid()
   with: meta["name"]
@@ -448,13 +471,19 @@
   replace: + request_.selection.kind->api_version()
 - name: apiserver-watch-hides-leavers
   breaks: a watch does not tell of objects that stop to match
-  by: [api/kind/serves-every-verb, api/watch/selector-shows-comers-and-goers]
+  by:
+    - api/kind/serves-every-verb
+    - api/watch/selector-shows-comers-and-goers
+    - histories/watches/deliver-each-change-once-and-in-order
   in: reference/apiserver/storage/watch_stream.cc
   replace: if (!before) return;
   with: return;
 - name: apiserver-watch-hides-the-present
   breaks: a watch without a version does not start with what is there
-  by: [api/watch/bookmark-ends-the-initial-events, api/watch/without-version-starts-with-what-is-there]
+  by:
+    - api/watch/bookmark-ends-the-initial-events
+    - api/watch/without-version-starts-with-what-is-there
+    - histories/watches/initial-events-are-one-snapshot
   in: reference/apiserver/rest/watch.cc
   replace: if (!no_initial) request.initial = page->items;
 - name: apiserver-watch-never-ends
@@ -464,7 +493,10 @@
   replace: timeout_timer_.Start(request_.timeout, [this] { End(); });
 - name: apiserver-watch-repeats-events
   breaks: a watch tells of each change twice
-  by: [api/kind/serves-every-verb, api/watch/delivers-each-change-once-in-order]
+  by:
+    - api/kind/serves-every-verb
+    - api/watch/delivers-each-change-once-in-order
+    - histories/watches/deliver-each-change-once-and-in-order
   in: reference/apiserver/storage/watch_stream.cc
   before: responder_->Write(bytes);
   insert: responder_->Write(bytes);
@@ -639,7 +671,11 @@
   with: if (now.ports.empty()) out.ports.push_back(port);
 - name: range-hands-out-twice
   breaks: addresses and ports that are taken are handed out again
-  by: [services/address/can-be-asked-for, services/node-port/is-unique-and-given-back]
+  by:
+    - services/address/can-be-asked-for
+    - services/node-port/is-unique-and-given-back
+    - histories/allocations/cluster-ips-are-unique
+    - histories/allocations/node-ports-are-unique
   in: reference/apiserver/addresses/number_range.cc
   replace: return FinishUnwritten(Status(Code::kAlreadyExists, "provided value is already allocated"));
 - name: range-has-no-bounds
@@ -964,12 +1000,15 @@
     - config/quota/refuses-what-does-not-fit
     - config/quota/holds-when-many-are-made-at-once
     - config/quota/follows-the-life-of-objects
+    - histories/quotas/concurrent-creations-never-exceed-one
   in: reference/apiserver/quota/quota_charge.cc
   before: return std::optional<Value>(used.is_null()
   insert: return std::optional<Value>();
 - name: quota-is-charged-apart
   breaks: an object is stored first, its quota is charged later
-  by: [config/quota/holds-when-many-are-made-at-once]
+  by:
+    - config/quota/holds-when-many-are-made-at-once
+    - histories/quotas/concurrent-creations-never-exceed-one
   in: reference/apiserver/quota/quota_ledger.cc
   before: if (*charged) write.companions.push_back(
   insert: |-

@@ -198,7 +198,9 @@ fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const Entry& e
   options.least_severity = shape.log_level;
   options.members = static_cast<int>(std::max<int64_t>(shape.members, Needed(entry, "members")));
   options.nodes = static_cast<int>(std::max<int64_t>(shape.nodes, NeededNodes(entry)));
-  options.apiservers = static_cast<int>(std::max<int64_t>(1, Needed(entry, "apiservers")));
+  // The caches of several API servers disagree for a moment, which is what histories look for.
+  const int64_t apiservers = entry.area() == "histories" ? 2 : 1;
+  options.apiservers = static_cast<int>(std::max(apiservers, Needed(entry, "apiservers")));
   options.dual_stack = HasTwoFamilies(shape, entry);
   options.dns = Needed(entry, "dns") > 0;
   options.ingress = Needed(entry, "ingress") > 0;
