@@ -42,6 +42,7 @@ kp_test(conformance/containers-inside BUSY NOT_RUN 3 COMMAND ${conform} --out co
         --id pods/kernel/dev-has-the-default-devices-and-links,pods/security/status-reports-the-user)
 # The job that users run, on a cluster without any component of ours.
 kp_script_test(conformance/kubeadm releases/kubeadm_test.py CASES ALONE PEERS TIMEOUT 10800)
+kp_script_test(conformance/kine releases/kine_test.py BUSY PEERS TIMEOUT 3600)
 # Kubernetes's own tests, on the bundled cluster. Listing them builds them. One of the others waits for half an hour.
 kp_script_test(conformance/official/build official/suite.py FIXTURE PEERS TIMEOUT 10800 ARGUMENTS --kubeproof ${KP_PROGRAM} --list)
 foreach(shard RANGE 1 6)

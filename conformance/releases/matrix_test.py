@@ -124,6 +124,12 @@ class Targets(unittest.TestCase):
         self.assertFalse(self.score(changes).is_good())
         self.assertFalse(self.score(changes, traefik, ["no pod ran"]).is_good())
 
+    def test_the_bug_of_kine_must_be_found_with_kine_and_only_there(self):
+        kine = setups.Setup(store="kine")
+        self.assertTrue(self.score({peers.KINE_BUG: ["fail"]}, kine).is_good())
+        self.assertFalse(self.score({peers.KINE_BUG: ["pass"]}, kine).is_good())
+        self.assertFalse(self.score({peers.KINE_BUG: ["fail"]}).is_good())
+
     def test_a_breakage_is_found_only_with_its_cause_and_its_node(self):
         breakage, = (each for each in breakages.BREAKAGES if each.name == "one-node-rejects-dns")
         for code, causes, expected in ((1, {"dns": "from node-2"}, True), (4, {"dns": "from node-2"}, False),

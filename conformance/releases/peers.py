@@ -10,6 +10,13 @@ from harness.peers import Missing, of_conda_forge
 KINE_VERSION = "v0.17.6"
 METRICS_SERVER_VERSION = "v0.8.1"
 TRAEFIK_VERSION = "3.7.1"
+# The history that must find the bug of this kine, and the others that reuse names and so may find it. See README.md.
+KINE_BUG = "histories/versions/writes-return-their-own"
+KINE_DEVIATIONS = {KINE_BUG, "histories/lists/pages-are-one-snapshot",
+                   "histories/objects/conditional-writes-are-linearizable",
+                   "histories/versions/reads-are-as-new-as-requested",
+                   "histories/watches/deliver-each-change-once-and-in-order",
+                   "histories/watches/initial-events-are-one-snapshot"}
 
 
 def kine() -> Path:

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from add_ons import TRAEFIK_DEVIATIONS
+from peers import KINE_BUG, KINE_DEVIATIONS
 from setups import Setup
 
 OUTCOMES = ("pass", "fail", "inconclusive", "expected-failure", "not-applicable")
@@ -48,11 +49,14 @@ class Score(NamedTuple):
 
 def score(setup: Setup, record: Run, plain: Run) -> Score:
     found = outcomes(record)
-    right = TRAEFIK_DEVIATIONS if setup.traefik else set()
+    has_kine = setup.store == "kine"
+    right = (TRAEFIK_DEVIATIONS if setup.traefik else set()) | (KINE_DEVIATIONS if has_kine else set())
     ran = [result["outcome"] for result in record["results"] if result["outcome"] in (*VERDICTS, "inconclusive")]
     possible = [name for name, outcome in outcomes(plain).items() if outcome in VERDICTS]
     claim = record["claim"]
     missing = [each["text"] for each in claim["evidence"] if each["count"] < each["needed"]]
+    if has_kine and found.get(KINE_BUG) == "pass":
+        missing.append("the histories missed the bug of kine")
     return Score([name for name, outcome in found.items() if outcome == "fail" and name not in right],
                  ran.count("inconclusive") / max(len(ran), 1),
                  sum(found.get(name) in VERDICTS for name in possible) / max(len(possible), 1),
