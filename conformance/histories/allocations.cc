@@ -56,8 +56,8 @@ void CheckRange(Context& t, const Range& range) {
   std::vector<Value> taken;
   const auto allocate = [&](Client& c, const Value& wanted) {
     const Value service = Service(range, c.NewToken(), wanted);
-    // An API server that gives up a creation releases its values, even if the store then accepts the Service. Other
-    // people's Services could get the same values.
+    // If an API server gave up a creation that the store then accepted, it might hand out the values again, also to
+    // other people's Services.
     const Request request{.send =
                               [&](client::KubeClient& kube, client::ObjectDone done) {
                                 kube.Create({client::kServices, run.ns(), "", ""}, service, {}, std::move(done));

@@ -137,20 +137,33 @@ void ConfigMaps::Perform(Client& c, const std::string& function, const std::stri
   c.Succeed(known.states.back(), outcome);
 }
 
-void ConfigMaps::Write(Client& c, double deletions) {
+void ConfigMaps::Write(Client& c) {
   c.AwaitTurn();
   const std::string name = AnyName(c);
   const Name& known = known_[name];
   const char* colour = c.Pick(kColours);
   const Value object = ConfigMap(name, colour, c.NewToken());
-  if (known.states.empty() || c.random().Chance(known.seems_to_exist ? 0.08 : 0.8)) {
-    return Perform(c, "create", name, object, "create",
-                   {[&](KubeClient& kube, ObjectDone done) { kube.Create(Ref(), object, {}, std::move(done)); }});
-  }
+  if (known.states.empty() || c.random().Chance(known.seems_to_exist ? 0.08 : 0.8)) return Create(c, object);
   const size_t age = c.random().Chance(0.8) ? 0 : c.random().Below(std::min<size_t>(known.states.size(), 6));
   const Value base = known.states[known.states.size() - 1 - age]["metadata"];
-  if (c.random().Chance(deletions)) return Delete(c, name, base);
+  if (c.random().Chance(0.25)) return Delete(c, name, base);
   c.random().Chance(0.5) ? Update(c, object, base) : Patch(c, object, base);
+}
+
+void ConfigMaps::Churn(Client& c) {
+  c.AwaitTurn();
+  const std::string name = names_.at(static_cast<size_t>(c.index()));
+  const Name& known = known_[name];
+  const Value object = ConfigMap(name, kColours[0], c.NewToken());
+  if (known.states.empty() || !known.seems_to_exist) return Create(c, object);
+  const Value base = known.states.back()["metadata"];
+  if (c.random().Chance(0.8)) return Delete(c, name, base);
+  c.random().Chance(0.5) ? Update(c, object, base) : Patch(c, object, base);
+}
+
+void ConfigMaps::Create(Client& c, const Value& object) {
+  Perform(c, "create", object["metadata"]["name"].str(), object, "create",
+          {[&](KubeClient& kube, ObjectDone done) { kube.Create(Ref(), object, {}, std::move(done)); }});
 }
 
 // It keeps the labels and annotations that admission has added.

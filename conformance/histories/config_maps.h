@@ -23,9 +23,11 @@ class ConfigMaps {
   // An input that selects everything, one value of a label, one name, or both.
   api::Value AnySelector(Client& c) const;
 
-  // Creates, updates, patches or deletes, with preconditions from a recent state or without. `deletions` is their share
-  // of the writes to an object that seems to exist.
-  void Write(Client& c, double deletions = 0.25);
+  // Creates, updates, patches or deletes any object, with preconditions from a recent state or without.
+  void Write(Client& c);
+  // Mostly creates or deletes the object of the client's own name. These writes succeed, so many of them reach the
+  // store at the same moment.
+  void Churn(Client& c);
   void Get(Client& c, const std::string& name, const std::string& version = "");
   // Reads all pages. Returns the output, which is null after an error.
   api::Value List(Client& c, const api::Value& input, const std::string& outcome);
@@ -39,6 +41,7 @@ class ConfigMaps {
   };
 
   client::ObjectRef Ref(const std::string& name = "") { return {client::kConfigMaps, run_.ns(), name, ""}; }
+  void Create(Client& c, const api::Value& object);
   void Update(Client& c, const api::Value& object, const api::Value& base);
   void Patch(Client& c, const api::Value& object, const api::Value& base);
   void Delete(Client& c, const std::string& name, const api::Value& base);

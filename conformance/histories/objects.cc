@@ -62,9 +62,9 @@ BEHAVIOUR("histories/objects/conditional-writes-are-linearizable") {
 }
 
 BEHAVIOUR("histories/versions/writes-return-their-own") {
-  ConfigMaps maps(t, {.outcomes = {"name reused", "conditional update", "patch", "watch"}}, /*names=*/10);
-  maps.Check([&](Client& c) { c.random().Chance(0.9) ? maps.Write(c, /*deletions=*/0.6) : GetAny(maps, c); },
-             OfVersionsAndStates());
+  constexpr int kWriters = 12;
+  ConfigMaps maps(t, {.clients = kWriters, .duration = 6s, .outcomes = {"name reused", "patch", "watch"}}, kWriters);
+  maps.Check([&](Client& c) { c.random().Chance(0.95) ? maps.Churn(c) : GetAny(maps, c); }, OfVersionsAndStates());
 }
 
 BEHAVIOUR("histories/versions/reads-are-as-new-as-requested") {

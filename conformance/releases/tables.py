@@ -55,7 +55,7 @@ def score(setup: Setup, record: Run, plain: Run) -> Score:
     possible = [name for name, outcome in outcomes(plain).items() if outcome in VERDICTS]
     claim = record["claim"]
     missing = [each["text"] for each in claim["evidence"] if each["count"] < each["needed"]]
-    if has_kine and found.get(KINE_BUG) == "pass":
+    if has_kine and found.get(KINE_BUG) == "pass" and all(found.get(name) != "fail" for name in KINE_DEVIATIONS):
         missing.append("the histories missed the bug of kine")
     return Score([name for name, outcome in found.items() if outcome == "fail" and name not in right],
                  ran.count("inconclusive") / max(len(ran), 1),
