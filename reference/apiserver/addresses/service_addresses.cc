@@ -314,7 +314,7 @@ void ServiceAddresses::AssignPorts(const std::shared_ptr<Work>& work, size_t ind
   const Value ports = work->service["spec"]["ports"];
   if (!MayHaveNodePorts(work->service) || index >= ports.size()) return AssignHealthCheckPort(work);
   const uint32_t asked = AskedNodePort(ports, index, work->is_new);
-  if (asked == 0 && !NeedsNodePorts(work->service)) return AssignPorts(work, index + 1);
+  if (ports[index]["nodePort"].AsInt() == 0 && !NeedsNodePorts(work->service)) return AssignPorts(work, index + 1);
   const auto next = [this, work, index, ports](uint32_t port) {
     const Value with = ports[index].With("nodePort", static_cast<int64_t>(port));
     work->service = work->service.With({"spec", "ports"}, ports.WithItem(index, with));
@@ -330,6 +330,12 @@ void ServiceAddresses::AssignHealthCheckPort(const std::shared_ptr<Work>& work) 
   };
   if (!NeedsHealthCheck(work->service)) return finish();
   const auto asked = static_cast<uint32_t>(work->service["spec"]["healthCheckNodePort"].AsInt());
+  const auto has_it = [asked](const Value& port) { return asked != 0 && port["nodePort"].AsInt() == asked; };
+  if (std::ranges::any_of(work->service["spec"]["ports"].items(), has_it)) {
+    const Status taken(Code::kAlreadyExists, "provided port is already allocated");
+    return Fail(work, taken,
+                api::InvalidCause("spec.healthCheckNodePort", static_cast<int64_t>(asked), taken.message()));
+  }
   AssignPort(work, asked, "spec.healthCheckNodePort", [work, finish](uint32_t port) {
     work->service = work->service.With({"spec", "healthCheckNodePort"}, static_cast<int64_t>(port));
     finish();
