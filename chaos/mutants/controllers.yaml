@@ -637,7 +637,7 @@
   by: [storage/claim/needs-a-volume-that-matches]
   in: reference/api/policy/volume_match.cc
   replace: >-
-    if (offered["storageClassName"].AsString() != asked["storageClassName"].AsString())
+    if (StorageClassNameOf(volume).AsString() != StorageClassNameOf(claim).AsString())
     return "storageClassName does not match";
 - name: binder-ignores-access-modes
   breaks: a claim gets a volume without its access mode

@@ -170,7 +170,7 @@ void ReconcileUnnamed(const ClusterView& view, const ClaimView& claim, Plan& pla
   if (too_early) std::erase_if(volumes, [&](const Value& volume) { return !IsReservedFor(volume, claim.object()); });
   const VolumeView volume(api::BestVolume(volumes, claim.object(), node));
   if (!volume.IsAbsent()) return Bind(volume, claim, plan);
-  if (!claim.Spec().Has("storageClassName")) {
+  if (api::StorageClassNameOf(claim.object()).is_null()) {
     const std::string name = api::DefaultClassOf(view.List(kStorageClasses, ""));
     if (!name.empty()) return UpdateClaim(claim.object().With({"spec", "storageClassName"}, name), plan);
   }

@@ -1,5 +1,6 @@
 #include "reference/scheduler/pod_claims.h"
 
+#include "reference/api/views/storage.h"
 #include "reference/client/object_key.h"
 
 namespace kp::scheduler {
@@ -17,7 +18,7 @@ bool IsBound(const Value& claim) {
 }
 
 bool AwaitsNode(const Value& claim, const Copies& copies) {
-  const Value& storage_class = Find(*copies.classes, claim["spec"]["storageClassName"].AsString());
+  const Value& storage_class = Find(*copies.classes, api::StorageClassNameOf(claim).AsString());
   return !claim.is_null() && !IsBound(claim) && claim["spec"]["volumeName"].empty() &&
          storage_class["volumeBindingMode"].AsString() == "WaitForFirstConsumer";
 }

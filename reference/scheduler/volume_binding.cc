@@ -8,6 +8,7 @@
 #include "reference/api/policy/volume_match.h"
 #include "reference/api/quantity.h"
 #include "reference/api/selectors/node_selector.h"
+#include "reference/api/views/storage.h"
 #include "reference/base/strings.h"
 #include "reference/scheduler/allocation.h"
 #include "reference/scheduler/pod_claims.h"
@@ -93,7 +94,7 @@ class ClaimsFilter : public FilterState {
         // A node that is gone can have been chosen.
         const NodeInfo* chosen = cluster.Find(claim["metadata"]["annotations"][kSelectedNode].str());
         awaiting_.push_back({claim,
-                             Find(*copies.classes, claim["spec"]["storageClassName"].AsString()),
+                             Find(*copies.classes, api::StorageClassNameOf(claim).AsString()),
                              chosen == nullptr ? "" : chosen->name,
                              {}});
       } else {
@@ -207,7 +208,7 @@ class VolumeBinding : public Plugin {
     std::vector<std::pair<Value, Quantity>> classes;
     for (const std::string& name : pod.claims) {
       const Value& claim = ClaimCalled(name, pod, copies);
-      const Value& storage_class = Find(*copies.classes, claim["spec"]["storageClassName"].AsString());
+      const Value& storage_class = Find(*copies.classes, api::StorageClassNameOf(claim).AsString());
       if (!AwaitsNode(claim, copies) || !TellsCapacity(storage_class, copies)) continue;
       auto known = std::ranges::find_if(classes, [&](const auto& one) { return one.first == storage_class; });
       if (known == classes.end()) known = classes.insert(known, {storage_class, Quantity()});

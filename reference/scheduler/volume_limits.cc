@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "reference/api/views/storage.h"
 #include "reference/scheduler/pod_claims.h"
 #include "reference/scheduler/profile.h"
 
@@ -25,7 +26,7 @@ std::set<DriverVolume> VolumesOf(const PodInfo& pod, const Copies& copies) {
     const Value& claim = ClaimCalled(name, pod, copies);
     if (claim.is_null()) continue;
     const Value& volume = Find(*copies.volumes, claim["spec"]["volumeName"].AsString());
-    const Value& storage_class = Find(*copies.classes, claim["spec"]["storageClassName"].AsString());
+    const Value& storage_class = Find(*copies.classes, api::StorageClassNameOf(claim).AsString());
     if (!volume.is_null()) {
       const Value& csi = volume["spec"]["csi"];
       if (!csi.is_null()) volumes.insert({csi["driver"].str(), csi["volumeHandle"].str()});

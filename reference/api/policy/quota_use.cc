@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "reference/api/policy/qos_class.h"
+#include "reference/api/views/storage.h"
 #include "reference/base/strings.h"
 
 namespace kp::api {
@@ -150,7 +151,7 @@ void AddStorage(const Value& claim, QuotaUse& use) {
   const Quantity allocated = Quantity::OrZero(claim["status"]["allocatedResources"]["storage"]);
   const Quantity asked = std::max(Quantity::OrZero(spec["resources"]["requests"]["storage"]), allocated);
   use["requests.storage"] = asked;
-  const std::string name = spec["storageClassName"].str();
+  const std::string name = StorageClassNameOf(claim).str();
   if (name.empty()) return;
   use[name + std::string(kOfClass) + "requests.storage"] = asked;
   use[name + std::string(kOfClass) + "persistentvolumeclaims"] = Quantity::FromInt(1);

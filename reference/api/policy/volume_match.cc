@@ -5,6 +5,7 @@
 #include "reference/api/quantity.h"
 #include "reference/api/selectors/node_selector.h"
 #include "reference/api/selectors/selector.h"
+#include "reference/api/views/storage.h"
 
 namespace kp::api {
 
@@ -59,7 +60,7 @@ std::string MismatchOf(const Value& volume, const Value& claim) {
   if (volume["metadata"].Has("deletionTimestamp"))
     return "the volume is marked for deletion \"" + volume["metadata"]["name"].str() + "\"";
   if (SizeOf(volume) < Quantity::OrZero(asked["resources"]["requests"]["storage"])) return "requested PV is too small";
-  if (offered["storageClassName"].AsString() != asked["storageClassName"].AsString())
+  if (StorageClassNameOf(volume).AsString() != StorageClassNameOf(claim).AsString())
     return "storageClassName does not match";
   if (offered["volumeAttributesClassName"].AsString() != asked["volumeAttributesClassName"].AsString())
     return "volumeAttributesClassName does not match";
@@ -73,9 +74,9 @@ Value BestVolume(const std::vector<Value>& volumes, const Value& claim, const Va
   Value best;
   for (const Value& volume : volumes) {
     // A volume that is reserved for the claim may have any StorageClass.
-    const Value offer = IsReservedFor(volume, claim)
-                            ? volume.With({"spec", "storageClassName"}, claim["spec"]["storageClassName"])
-                            : volume;
+    const Value offer = IsReservedFor(volume, claim) ? volume.With({"metadata", "annotations", kOldClassAnnotation},
+                                                                   StorageClassNameOf(claim).str())
+                                                     : volume;
     if (!MismatchOf(offer, claim).empty()) continue;
     if (IsReservedFor(volume, claim)) return volume;
     if (volume["spec"].Has("claimRef") || volume["status"]["phase"].AsString() != "Available") continue;

@@ -8,6 +8,14 @@
 
 namespace kp::api {
 
+inline constexpr std::string_view kOldClassAnnotation = "volume.beta.kubernetes.io/storage-class";
+
+// The class of a volume or a claim; null if it names none. The deprecated annotation takes precedence over the field.
+inline const Value& StorageClassNameOf(const Value& object KP_BORROWED) {
+  const Value& annotated = object["metadata"]["annotations"][kOldClassAnnotation];
+  return annotated.is_null() ? object["spec"]["storageClassName"] : annotated;
+}
+
 // What a volume's spec.claimRef says; all "" when it has none.
 struct ClaimReference {
   std::string ns;
@@ -24,7 +32,7 @@ class PersistentVolumeView : public MetadataView {
   using MetadataView::MetadataView;
 
   const Value& Spec() const { return object()["spec"]; }
-  std::string_view StorageClassName() const { return Spec()["storageClassName"].AsString(); }
+  std::string_view StorageClassName() const { return StorageClassNameOf(object()).AsString(); }
   std::string_view VolumeMode() const { return Spec()["volumeMode"].AsString("Filesystem"); }
   const Value& Storage() const { return Spec()["capacity"]["storage"]; }  // a quantity
   std::string_view ReclaimPolicy() const { return Spec()["persistentVolumeReclaimPolicy"].AsString(); }
@@ -43,7 +51,7 @@ class PersistentVolumeClaimView : public MetadataView {
 
   const Value& Spec() const { return object()["spec"]; }
   std::string_view VolumeName() const { return Spec()["volumeName"].AsString(); }  // "" until it has one
-  std::string_view StorageClassName() const { return Spec()["storageClassName"].AsString(); }
+  std::string_view StorageClassName() const { return StorageClassNameOf(object()).AsString(); }
   std::string_view VolumeMode() const { return Spec()["volumeMode"].AsString("Filesystem"); }
   const Value& RequestedStorage() const { return Spec()["resources"]["requests"]["storage"]; }  // a quantity
   const Value& Selector() const { return Spec()["selector"]; }

@@ -5,6 +5,7 @@
 #include "reference/api/object_rules.h"
 #include "reference/api/policy/default_class.h"
 #include "reference/api/quantity.h"
+#include "reference/api/views/storage.h"
 #include "reference/apiserver/kinds/core/limits.h"
 #include "reference/apiserver/kinds/core/resource_names.h"
 #include "reference/apiserver/kinds/hooks.h"
@@ -67,7 +68,7 @@ ApiResult<Value> AdmitCreate(const HookContext& context, const Value& object) {
   const ApiStatus limited = CheckLimits(LimitRangesIn(context, object), "persistentvolumeclaims", object);
   if (!limited.ok()) return limited;
   const Value kept = WithFinalizer(object, "kubernetes.io/pvc-protection");
-  if (object["spec"].Has("storageClassName")) return kept;
+  if (!api::StorageClassNameOf(object).is_null()) return kept;
   const std::string name = DefaultClass(context);
   return name.empty() ? kept : kept.With({"spec", "storageClassName"}, name);
 }
@@ -88,7 +89,7 @@ ApiResult<Value> AdmitUpdate(const HookContext& context, const Value& object, co
   }
   if (Asked(object) <= Asked(old)) return object;
   if (old["status"]["phase"].AsString() != "Bound") return object;
-  const WatchCache::Entry* found = Classes(context).Find(old["spec"]["storageClassName"].AsString());
+  const WatchCache::Entry* found = Classes(context).Find(api::StorageClassNameOf(old).AsString());
   if (found != nullptr && found->object["allowVolumeExpansion"].AsBool()) return object;
   return ApiStatus::Forbidden("", "persistentvolumeclaims", object["metadata"]["name"].AsString(),
                               "only dynamically provisioned pvc can be resized and the storageclass that provisions "
