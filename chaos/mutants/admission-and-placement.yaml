@@ -339,7 +339,7 @@
 
 - name: service-releases-shared-node-port
   breaks: removing a port releases node ports that are still in use
-  by: [services/node-port/stays-allocated-while-the-service-has-it]
+  by: [services/node-port/stays-allocated-while-the-service-has-it, properties/network/services]
   in: reference/apiserver/addresses/service_addresses.cc
   replace: if (!Holds(now.ports, port))
   with: if (!Holds(now.ports, port) || service["spec"]["ports"].size() < old["spec"]["ports"].size())

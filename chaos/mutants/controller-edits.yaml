@@ -366,7 +366,7 @@
   with: '{}'
 - name: released-volume-binds-by-name
   breaks: a released volume is bound to a new claim with the old name
-  by: [storage/volume/is-not-inherited-by-a-claim-of-the-same-name]
+  by: [storage/volume/is-not-inherited-by-a-claim-of-the-same-name, properties/storage/binding]
   in: reference/controllers/volume_binder.cc
   replace: const bool is_reserved = IsReservedFor(volume.object(), claim.object());
   with: const bool is_reserved = volume.ClaimRef()["name"].AsString() == claim.Name();

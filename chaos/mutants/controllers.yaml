@@ -309,7 +309,7 @@
   replace: publish ||
 - name: endpointslice-never-publishes-ending
   breaks: publishNotReadyAddresses has no effect on pods that are ending
-  by: [services/slices/can-publish-ending-pods]
+  by: [services/slices/can-publish-ending-pods, properties/network/endpoint-slices]
   in: reference/controllers/endpoints/service_pods.cc
   replace: entry.ready = publish || (entry.serving && !entry.terminating);
   with: entry.ready = (publish || entry.serving) && !entry.terminating;
@@ -603,7 +603,7 @@
   replace: '!pod.NodeName().empty() &&'
 - name: binder-ignores-sizes
   breaks: a claim gets a volume that is too small
-  by: [storage/claim/gets-the-smallest-volume-that-fits, storage/claim/needs-a-volume-that-matches]
+  by: [storage/claim/gets-the-smallest-volume-that-fits, storage/claim/needs-a-volume-that-matches, properties/storage/binding]
   in: reference/api/policy/volume_match.cc
   replace: >-
     if (SizeOf(volume) < Quantity::OrZero(asked["resources"]["requests"]["storage"]))

@@ -59,7 +59,7 @@
   with: if (from.empty()) return judgement;
 - name: firewall-knows-no-exceptions
   breaks: the exceptions of an ipBlock have no effect
-  by: [services/policies/know-addresses-with-exceptions]
+  by: [services/policies/know-addresses-with-exceptions, properties/network/policies]
   in: reference/addons/firewall/node_rules.cc
   replace: return has_peer(*permit.block) && std::ranges::none_of(permit.except, has_peer);
   with: return has_peer(*permit.block);

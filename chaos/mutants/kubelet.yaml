@@ -311,7 +311,7 @@
   with: exit.exit_code, exit.reason, ""
 - name: kubelet-drops-the-prefix
   breaks: variables from a whole ConfigMap have no prefix
-  by: [pods/environment/from-config-maps-and-secrets, pods/environment/from-objects-in-each-way]
+  by: [pods/environment/from-config-maps-and-secrets, pods/environment/from-objects-in-each-way, properties/pods/environment]
   in: reference/kubelet/pods/environment.cc
   replace: std::string(source.Prefix()) + key
   with: key

@@ -27,7 +27,8 @@ constexpr Bearing kBearings[] = {
      "scheduling/score/counts-the-sidecars- scheduling/score/spreads- validation/pods/qos-class- "
      "validation/pods/resources-of-the-pod"},
     {"resources",
-     "pods/environment/shows-resources- pods/files/tell-names- pods/limits/pod-level- pods/resize/ pods/resources/"},
+     "pods/environment/shows-resources- pods/files/tell-names- pods/limits/pod-level- pods/resize/ pods/resources/ "
+     "properties/pods/environment"},
     {"resources overhead sidecar", "scheduling/", "Insufficient "},
     {"sidecar",
      "api/representation/lists-as-tables batch/job/adds-up-the-restarts- batch/job/gives-the-index- "
@@ -59,7 +60,9 @@ constexpr Bearing kBearings[] = {
      "apps/daemonset/ nodes/taints/ pods/admission/tolerates- pods/budget/does-not-hold-taints- "
      "pods/eviction/the-least-tolerated- scheduling/spread/can-leave-out- scheduling/spread/counts-nodes-with- "
      "scheduling/taints/ scheduling/unschedulable/"},
-    {"mesh", "pods/host-port/ pods/network/ pods/probes/ services/policies/ services/proxy/ services/traffic/"},
+    {"mesh",
+     "pods/host-port/ pods/network/ pods/probes/ properties/network/policies services/policies/ services/proxy/ "
+     "services/traffic/"},
 };
 
 // Behaviours that need a pod to finish, and not only its container.

@@ -35,7 +35,7 @@ constexpr OptionalController kOptionalControllers[] = {
     {"resourcequota-controller", "resourcequota", "resourcequotas", "apps/ batch/ config/ pods/ storage/"},
     {"certificatesigningrequest-signing-controller", "csrsigning", "certificatesigningrequests", "auth/"},
     {"certificatesigningrequest-approving-controller", "csrapproving", "", "auth/certificates/kubelets-are-approved-"},
-    {"persistentvolume-binder-controller", "persistentvolume-binder", "", "storage/"},
+    {"persistentvolume-binder-controller", "persistentvolume-binder", "", "properties/storage/ storage/"},
     {"persistentvolume-attach-detach-controller", "attachdetach", "", "storage/attachment/"},
     {"persistentvolume-expander-controller", "persistentvolume-expander", "", "storage/claim/waits-for-whoever-"},
     {"ephemeral-volume-controller", "ephemeral-volume", "",

@@ -44,6 +44,10 @@ constexpr size_t kMostTemplates = 5;
 
 bool Has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
+bool IsAboutPolicies(std::string_view id) {
+  return id.starts_with("services/policies/") || id == "properties/network/policies";
+}
+
 // Empty if the user may not list them.
 std::vector<Value> All(Context& t, const client::Resource& resource) {
   const Value list = ReadDirectly(t.cluster(), client::PathOf({resource, resource.namespaced ? t.ns() : "", "", ""}));
@@ -127,7 +131,7 @@ std::vector<Creation> WithPodsOfWorkloads(Context& t) {
 
 bool EnforcesNetworkPolicies(Context& t) {
   try {
-    return t.id().starts_with("services/policies/") || !IgnoresNetworkPolicies(t, TestNodes());
+    return IsAboutPolicies(t.id()) || !IgnoresNetworkPolicies(t, TestNodes());
   } catch (const TestEnd&) {
     return true;  // only a connection that gets through shows the opposite
   }
@@ -197,7 +201,7 @@ std::string ObstacleOfNetworkPolicies(std::string_view id, const TestEnd& failur
   for (const Value& policy : policies) {
     const bool blocks = (serves && Isolates(policy, "Ingress", pods)) || (asks && Isolates(policy, "Egress", pods));
     // Policies add up, so any other one changes what those of the test allow.
-    if (id.starts_with("services/policies/") || (blocks && !IsWrongAnswer(failure))) {
+    if (IsAboutPolicies(id) || (blocks && !IsWrongAnswer(failure))) {
       return "the NetworkPolicy " + NameIn(policy) + ", which the test did not create, applies to its pods";
     }
   }
