@@ -68,7 +68,7 @@ void CheckRange(Context& t, const Range& range) {
     if (answer.ok()) taken.push_back(range.value((*answer)["spec"]));
   };
   run.Record([&](Client& c) {
-    for (int round = 0; round < kRounds; ++round) {
+    for (int round = 0; round < kRounds && c.GoesOn(); ++round) {
       c.AwaitRound(round, kRounds);
       c.AwaitTurn();
       allocate(c, free[static_cast<size_t>(round)]);

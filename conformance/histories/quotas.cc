@@ -72,20 +72,18 @@ void AwaitEnforcement(Run& run, Client& c) {
 
 // The controller counts from a cache, and so can give back what admission has just charged. Returns "" unless
 // that can explain the `counts` of objects, which are by limit.
-std::string Recount(Context& setup, const Value& first, const Value& counts) {
+std::string Recount(Context& setup, const Watcher& watcher, const Value& first, const Value& counts) {
   const Value last = setup.MustGet(client::kResourceQuotas, "counts");
-  const auto watcher = setup.Watch(client::kResourceQuotas, {.field_selector = "metadata.name=counts",
-                                                             .resource_version = std::to_string(VersionOf(first))});
   const auto is_complete = [&] {
-    return VersionOf(watcher->events().empty() ? first : watcher->events().back().object) >= VersionOf(last);
+    return VersionOf(watcher.events().empty() ? first : watcher.events().back().object) >= VersionOf(last);
   };
-  setup.cluster().Pump([&] { return is_complete() || watcher->ended(); }, 10s);
+  setup.cluster().Pump([&] { return is_complete() || watcher.ended(); }, 10s);
   if (!is_complete()) return "the quota controller may have lowered the usage";
   for (const api::Member& count : counts.members()) {
     const auto used = [&](const Value& quota) { return NumberOf(quota["status"]["used"].Get(count.key)); };
     int64_t most = NumberOf(first["status"]["hard"].Get(count.key));
     int64_t before = used(first);
-    for (const WatchRecord& event : watcher->events()) {
+    for (const WatchRecord& event : watcher.events()) {
       most += std::max<int64_t>(before - used(event.object), 0);
       before = used(event.object);
     }
@@ -99,6 +97,9 @@ BEHAVIOUR("histories/quotas/concurrent-creations-never-exceed-one") {
   Run run(t, {.clients = kClients, .duration = 3s, .outcomes = {"create", "create: Forbidden"}});
   const Value quota = CreateQuota(t, run.setup());
   run.RecordRead("get", run.KeyOf(client::kResourceQuotas, "counts"), Slim(quota).With("status", quota["status"]));
+  const auto watcher = run.setup().Watch(
+      client::kResourceQuotas,
+      {.field_selector = "metadata.name=counts", .resource_version = std::to_string(VersionOf(quota))});
   int waiting = kClients;
   run.Record([&](Client& c) {
     AwaitEnforcement(run, c);
@@ -130,7 +131,7 @@ BEHAVIOUR("histories/quotas/concurrent-creations-never-exceed-one") {
   run.Judge({{"kube-quota",
               {"The API server rejects each creation that would take a namespace above a hard limit.",
                "concepts/policy/resource-quotas/#how-kubernetes-resourcequotas-work"}}},
-            [&] { return Recount(run.setup(), quota, counts); });
+            [&] { return Recount(run.setup(), *watcher, quota, counts); });
 }
 
 }  // namespace
