@@ -31,12 +31,16 @@ constexpr int kPartsOfDuration = 4;
 constexpr const char* kFaultsOfClients[] = {"stale-reads", "conflict", "lost-answer"};
 
 std::string ExperimentWith(const std::string& fault) {
-  const std::string rest = std::string(fault == "stale-reads" ? "" : ", probability: 0.5") + ", for: 6s}\n";
+  const auto hitting = [&fault](const std::string& target) {
+    return "  - {fault: " + fault + ", target: " + target + (fault == "stale-reads" ? "" : ", probability: 0.5") +
+           ", for: 6s}\n";
+  };
+  // The scheduler need not repeat a write of a pod's status after a conflict, so the pod would stay undecided.
   return "apiVersion: chaos.kubeproof/v1\nkind: Experiment\nmetadata: {name: " + fault +
          "}\nspec:\n"
          "  steadyState: [{name: the API server responds, object: {apiVersion: v1, kind: Namespace, name: default}}]\n"
-         "  faults:\n  - {fault: " +
-         fault + ", target: controller-manager" + rest + "  - {fault: " + fault + ", target: scheduler" + rest;
+         "  faults:\n" +
+         hitting("controller-manager") + (fault == "conflict" ? "" : hitting("scheduler"));
 }
 
 Result<reports::RunRecord> RunConformInto(const std::string& directory, const Arguments& arguments) {
