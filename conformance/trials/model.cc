@@ -4,6 +4,7 @@
 #include <deque>
 #include <optional>
 #include <set>
+#include <tuple>
 
 #include "conformance/known_deviations.h"
 #include "conformance/trials/contradictions.h"
@@ -45,6 +46,13 @@ struct Ending {
   std::set<std::string> outcomes;
   std::vector<Write> writes;
 };
+
+// A wait can send the same dry run or review hundreds of times.
+bool IsRepeatedQuery(const Write& first, const Write& next) {
+  const bool is_query = next.target.find("dryRun=All") != std::string::npos || next.target.ends_with("reviews");
+  return is_query && std::tie(first.method, first.target, first.body, first.user, first.refusal) ==
+                         std::tie(next.method, next.target, next.body, next.user, next.refusal);
+}
 
 class ModelRun {
  public:
@@ -125,6 +133,8 @@ class ModelRun {
       for (const auto* writes : {&t_.writes(), &lane.writes(), &trial.writes()}) {
         ending.failure->writes.insert(ending.failure->writes.end(), writes->begin(), writes->end());
       }
+      std::vector<Write>& writes = ending.failure->writes;
+      writes.erase(std::unique(writes.begin(), writes.end(), IsRepeatedQuery), writes.end());
       ending.failure->steps = trial.steps();
       ending.failure->creations = trial.creations();
     }
