@@ -263,14 +263,14 @@
 
 - name: rbac-group-matches-user
   breaks: a user with the name of a group gets its permissions
-  by: [auth/rbac/subjects-match-by-kind-and-namespace]
+  by: [auth/rbac/subjects-match-by-kind-and-namespace, properties/rbac/decisions]
   in: reference/apiserver/auth/rbac_policy.cc
   replace: return user.InGroup(name);
   with: return user.InGroup(name) || user.name == name;
 
 - name: rbac-named-rule-covers-all-names
   breaks: a permission for named objects allows granting it for all objects
-  by: [auth/rbac/escalation-is-checked-for-each-permission]
+  by: [auth/rbac/escalation-is-checked-for-each-permission, properties/rbac/escalation]
   in: reference/apiserver/auth/rbac_policy.cc
   replace: (!wanted.names.empty() && Contains
   with: (wanted.names.empty() || Contains

@@ -525,7 +525,7 @@
   insert: return text;
 - name: rbac-ignores-resource-names
   breaks: resourceNames of a rule do not restrict it
-  by: [auth/authn/impersonation-needs-its-verb, auth/rbac/resource-names-restrict]
+  by: [auth/authn/impersonation-needs-its-verb, auth/rbac/resource-names-restrict, properties/rbac/decisions]
   in: reference/apiserver/auth/rbac_policy.cc
   replace: '&& (names.empty() || Contains(names, attributes.name))'
 - name: pod-defaults-nothing
@@ -613,7 +613,7 @@
   insert: return {};
 - name: pod-qos-ignores-limits
   breaks: a pod whose requests are its limits counts as Burstable
-  by: [pods/resources/class-of-service]
+  by: [pods/resources/class-of-service, properties/admission/limit-ranges]
   in: reference/api/policy/qos_class.cc
   replace: all_equal = all_equal && !limit.IsZero() && request == limit;
   with: all_equal = false;
@@ -900,13 +900,13 @@
   with: return name.starts_with("system:") && user.InGroup(name);
 - name: rbac-resource-grants-its-subresources
   breaks: who may change a resource may change its subresources
-  by: [auth/rbac/subresources-are-granted-apart]
+  by: [auth/rbac/subresources-are-granted-apart, properties/rbac/decisions]
   in: reference/apiserver/auth/rbac_policy.cc
   replace: resource == combined
   with: resource == combined || resource == attributes.resource
 - name: rbac-never-revokes
   breaks: a binding or role that is deleted goes on granting
-  by: [auth/rbac/takes-effect-and-is-revoked-at-once]
+  by: [auth/rbac/takes-effect-and-is-revoked-at-once, properties/rbac/decisions]
   in: reference/apiserver/auth/rbac_policy.cc
   function: RbacPolicy::Remove
   insert: return;
@@ -1033,7 +1033,7 @@
   insert: return "";
 - name: quota-forgets-init-containers
   breaks: init containers use nothing
-  by: [config/quota/adds-up-what-containers-need]
+  by: [config/quota/adds-up-what-containers-need, properties/admission/quotas]
   in: reference/api/policy/quota_use.cc
   replace: RaiseTo(most, together);
 - name: quota-forgets-the-limits-of-sidecars
@@ -1074,7 +1074,7 @@
   insert: return true;
 - name: quota-selects-all-priorities
   breaks: a quota for pods of one priority counts all pods
-  by: [config/quota/selects-pods-by-their-priority]
+  by: [config/quota/selects-pods-by-their-priority, properties/admission/quotas]
   in: reference/api/policy/quota_use.cc
   replace: if (scope == "PriorityClass") return SelectsClass(requirement, spec["priorityClassName"]);
   with: if (scope == "PriorityClass") return true;
@@ -1098,7 +1098,7 @@
   with: 'false'
 - name: quota-counts-no-storage-by-class
   breaks: a quota for the storage of one class is never used up
-  by: [config/quota/counts-storage-by-its-class]
+  by: [config/quota/counts-storage-by-its-class, properties/admission/object-quotas]
   in: reference/api/policy/quota_use.cc
   replace: use[name + std::string(kOfClass) + "requests.storage"] = asked;
 - name: quota-scopes-are-mutable
@@ -1127,7 +1127,7 @@
   insert: return pod;
 - name: limits-default-to-nothing
   breaks: a LimitRange has the numbers that were written, and no others
-  by: [config/limits/follow-from-each-other, config/limits/leave-what-exists-alone]
+  by: [config/limits/follow-from-each-other, config/limits/leave-what-exists-alone, properties/admission/limit-ranges]
   in: reference/apiserver/kinds/core/limit_range.cc
   function: Defaults
   insert: return object;

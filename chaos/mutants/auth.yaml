@@ -39,7 +39,7 @@
   insert: return {};
 - name: clusterrole-aggregation-finds-nothing
   breaks: aggregated ClusterRoles have no rules
-  by: [auth/rbac/cluster-roles-are-put-together-by-label]
+  by: [auth/rbac/cluster-roles-are-put-together-by-label, properties/rbac/aggregation]
   in: reference/controllers/cluster_role_aggregation.cc
   replace: if (!selector->Matches(other.Labels())) continue;
   with: continue;

@@ -29,13 +29,13 @@
   with: 'static const Value first = parameters; variables["params"] = cel::Value::FromJson(first);'
 - name: policies-warn-nobody
   breaks: the action Warn does nothing
-  by: [api/policy/warns-where-the-binding-says-so]
+  by: [api/policy/warns-where-the-binding-says-so, properties/admission/policy-matching]
   in: reference/apiserver/admission/policies.cc
   replace: IsAction(binding, "Warn")
   with: 'false'
 - name: policies-always-fail-closed
   breaks: failurePolicy Ignore has no effect
-  by: [api/policy/decides-about-rules-that-fail]
+  by: [api/policy/decides-about-rules-that-fail, properties/admission/policy-matching]
   in: reference/apiserver/admission/policies.cc
   replace: policy_["spec"]["failurePolicy"].AsString("Fail") == "Fail"
   with: 'true'

@@ -7,7 +7,7 @@
   with: return Judge(request, policy, pod, false);
 - name: standards-are-always-the-latest
   breaks: the label for the version has no effect
-  by: [pods/standards/follow-their-version]
+  by: [pods/standards/follow-their-version, properties/admission/pod-security]
   in: reference/apiserver/admission/pod_security.cc
   replace: standard.minor = minor.value_or(PodStandard::kLatest);
 - name: standards-ignore-templates
@@ -18,7 +18,7 @@
   with: const bool warns = true;
 - name: standards-warn-of-no-pods
   breaks: the label warn has no effect
-  by: [pods/standards/can-warn-only]
+  by: [pods/standards/can-warn-only, properties/admission/pod-security]
   in: reference/apiserver/admission/pod_security.cc
   replace: const std::vector<PodViolation> found = violations(policy.warn);
   with: const std::vector<PodViolation> found;

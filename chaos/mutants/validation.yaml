@@ -154,7 +154,7 @@
   insert: return {};
 - name: quotas-are-not-checked
   breaks: quotas may limit anything, in any scope
-  by: [validation/quotas/resources, validation/quotas/scopes]
+  by: [validation/quotas/resources, validation/quotas/scopes, properties/admission/quota-validation]
   in: reference/apiserver/kinds/core/resource_quota.cc
   function: FieldCauses Validate(
   insert: return {};

@@ -18,7 +18,9 @@ constexpr Duration kUsualRehearsal = 15s;
 // A missing API would fail it instead.
 constexpr Duration kCompleteRehearsal = 10min;
 
-bool IsAboutLevels(const Entry& entry) { return entry.id.starts_with("pods/standards/"); }
+bool IsAboutLevels(const Entry& entry) {
+  return entry.id.starts_with("pods/standards/") || entry.id == "properties/admission/pod-security";
+}
 bool HasFixedLevel(const ClusterShape& shape) { return shape.namespace_labels.Has(conformance::kEnforceLabel); }
 
 std::optional<reports::Lack> LackOfLevel(const Entry& entry, const Demands& demands, const SurveyFindings& findings) {

@@ -25,7 +25,7 @@ constexpr Bearing kBearings[] = {
      "config/quota/bounds-each- config/quota/charges- config/quota/containers- config/quota/counts-a-shrinking- "
      "config/quota/follows-the-life-of-pods- config/quota/takes-a-pod- pods/kernel/sure-pods- pods/resources/class- "
      "scheduling/score/counts-the-sidecars- scheduling/score/spreads- validation/pods/qos-class- "
-     "validation/pods/resources-of-the-pod"},
+     "validation/pods/resources-of-the-pod properties/admission/limit-ranges properties/admission/quotas"},
     {"resources",
      "pods/environment/shows-resources- pods/files/tell-names- pods/limits/pod-level- pods/resize/ pods/resources/ "
      "properties/pods/environment"},

@@ -28,12 +28,13 @@ constexpr NamedSwitch kNeededPlugins[] = {
     {"CertificateSigning", "auth/certificates/signing-needs-"},
     {"CertificateSubjectRestriction", "auth/certificates/nobody-asks-"},
     {"DefaultTolerationSeconds", "pods/admission/tolerates-lost-nodes-"},
-    {"LimitRanger", "config/limits/ config/quota/charges-defaults-"},
+    {"LimitRanger", "config/limits/ config/quota/charges-defaults- properties/admission/limit-ranges"},
     {"NodeRestriction", "auth/node/writes-only-about-itself auth/node/reads-what-its-pods-use"},
     {"PersistentVolumeClaimResize", "storage/claim/grows-only-"},
-    {"PodSecurity", "pods/standards/"},
-    {"ResourceQuota", "config/quota/"},
-    {"RuntimeClass", "pods/runtime/ config/quota/charges-defaults-"},
+    {"PodSecurity", "pods/standards/ properties/admission/pod-security"},
+    {"ResourceQuota", "config/quota/ properties/admission/quotas properties/admission/object-quotas"},
+    {"RuntimeClass",
+     "pods/runtime/ config/quota/charges-defaults- properties/admission/limit-ranges properties/admission/quotas"},
     {"TaintNodesByCondition", "nodes/registration/keeps-pods-away-"},
 };
 

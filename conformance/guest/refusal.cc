@@ -63,9 +63,10 @@ bool IsOfOwnPolicy(const api::ApiStatus& refusal, std::string_view id, const std
   const std::string policy = PolicyIn(refusal.message());
   // The webhooks of tests have names below example.com.
   const bool has_webhooks = id.starts_with("api/webhook/");
+  const bool has_levels = id.starts_with("pods/standards/") || id == "properties/admission/pod-security";
   return policy.starts_with("ValidatingAdmissionPolicy '" + mark) ||
          (has_webhooks && policy.find(".example.com\" denied the request") != std::string::npos) ||
-         (policy.starts_with("violates PodSecurity") && id.starts_with("pods/standards/"));
+         (policy.starts_with("violates PodSecurity") && has_levels);
 }
 
 std::string PolicyIn(const std::string& message) {

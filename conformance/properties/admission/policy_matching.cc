@@ -1,0 +1,294 @@
+// The requests that a ValidatingAdmissionPolicy and its bindings match, in dry runs. A policy names only an invented
+// API group, invented resources or a namespace of its trial, and also selects the trial's label.
+#include <algorithm>
+
+#include "conformance/properties/admission/policy_world.h"
+#include "conformance/trials/model.h"
+#include "reference/api/codecs/json.h"
+
+namespace kp::conformance {
+namespace {
+
+constexpr Rule kMatching{
+    "A binding acts on a request exactly if both it and its policy match the request, no match condition is false, and "
+    "a validation is false for one of its parameters, or there is a failure and failurePolicy is Fail.",
+    "reference/kubernetes-api/policy-resources/validating-admission-policy-binding-v1/"
+    "#ValidatingAdmissionPolicyBinding"};
+constexpr std::string_view kMatchesParent = "subresource-wildcard-matches-the-resource";
+constexpr std::string_view kAlwaysDenies = "misconfigured-binding-ignores-its-actions";
+constexpr std::string_view kLacksNamespace = "match-conditions-lack-the-namespace-object";
+// The name of a request is never a number.
+constexpr const char* kError = "int(request.name) > 0";
+
+bool Lists(const Value& list, const Value& item) { return std::ranges::count(list.items(), item) > 0; }
+
+Value DrawMatchRule(Draw& draw, const PolicyWorld& world) {
+  Value rule = Value::EmptyObject();
+  const Value all = Arr({"*"});
+  draw.Set(rule, "operations",
+           {all, all, all, Arr({"CREATE"}), Arr({"UPDATE"}), Arr({"DELETE", "CREATE"}),
+            Arr({"CONNECT", "UPDATE", "DELETE"})});
+  draw.Set(rule, "apiVersions", {all, all, Arr({"v1"}), Arr({"v2"}), Arr({"v3", "v1"})});
+  draw.Set(rule, "scope", {nullptr, nullptr, nullptr, "*", "Namespaced", "Cluster"});
+  draw.Set(rule, "resourceNames", {nullptr, nullptr, nullptr, Arr({}), Arr({"$T-new"}), Arr({"$T", "$T-old"})});
+  if (draw.Flag("namespaces", 6))
+    return rule.With("apiGroups", Arr({""}))
+        .With("resources", Arr({"namespaces"}))
+        .With("resourceNames", Arr({"$T-new"}));
+  draw.Set(rule, "resources",
+           {Arr({"*/*"}), Arr({"*/*"}), all, Arr({kLocals}), Arr({kGlobals, kLocals}), Arr({"*/status"}),
+            Arr({kLocals + std::string("/*")}), Arr({kLocals + std::string("/status"), kGlobals})});
+  const std::string groups = draw.Text("apiGroups", {"own", "own", "two", "any", "any", "other"});
+  const bool is_any = groups == "any" && !rule["resources"][0].AsString().starts_with('*');
+  return rule.With("apiGroups", is_any              ? all
+                                : groups == "other" ? Arr({"$T.test"})
+                                : groups == "two"   ? Arr({"$T.test", world.group})
+                                                    : Arr({world.group}));
+}
+
+Value DrawColourSelector(Draw& draw) {
+  const Value options =
+      Yaml(R"([{}, {matchLabels: {colour: red}}, {matchExpressions: [{key: colour, operator: Exists}]},
+      {matchExpressions: [{key: colour, operator: NotIn, values: [red]}]},
+      {matchExpressions: [{key: colour, operator: DoesNotExist}]}])");
+  return draw.Pick("selector", std::vector(options.items().begin(), options.items().end()));
+}
+
+// Each field restricts the requests once in `one_in` times.
+Value DrawMatchResources(Draw& draw, const PolicyWorld& world, size_t one_in) {
+  const auto rule = [&](Draw& in) { return DrawMatchRule(in, world); };
+  Value match = Value::EmptyObject();
+  draw.Set(match, "matchPolicy", {nullptr, "Exact", "Exact", "Equivalent"});
+  if (draw.Flag("has rules", one_in / 2 + 1))
+    match = match.With("resourceRules", draw.List("resourceRules", 1, 3, rule));
+  if (draw.Flag("has exclusions", one_in + 1))
+    match = match.With("excludeResourceRules", draw.List("excludeResourceRules", 1, 2, rule));
+  for (const std::string field : {"namespaceSelector", "objectSelector"}) {
+    if (draw.Flag("has " + field, one_in)) match = match.With(field, draw.One(field, DrawColourSelector));
+  }
+  return match;
+}
+
+Value DrawPolicy(Draw& draw, const PolicyWorld& world) {
+  Value match = DrawMatchResources(draw, world, 8).With({"objectSelector", "matchLabels", "trial"}, "$T");
+  if (!match.Has("resourceRules")) {
+    const Value any = Yaml("{operations: ['*'], apiVersions: ['*']}");
+    match = match.With("resourceRules", Arr({any.With("apiGroups", Arr({world.group})).With("resources", Arr({"*/*"})),
+                                             any.With("apiGroups", Arr({""}))
+                                                 .With("resources", Arr({"namespaces"}))
+                                                 .With("resourceNames", Arr({"$T-new"}))}));
+  }
+  Value policy = Obj({{"matchConstraints", match}});
+  draw.Set(policy, "failurePolicy", {nullptr, "Fail", "Ignore"});
+  const std::string kind = draw.Text("paramKind", {"", "", "", "Local", "Local", "Global"});
+  if (!kind.empty()) policy = policy.With("paramKind", Obj({{"apiVersion", world.group + "/v1"}, {"kind", kind}}));
+  Value validation =
+      Obj({{"expression", kind.empty() ? draw.Pick("validation", {"false", "false", "false", "false", kError})
+                                       : "params != null && params.spec.passes"}});
+  draw.Set(validation, "reason", {nullptr, "Forbidden", "RequestEntityTooLarge"});
+  policy = policy.With("validations", draw.Flag("passing validation") ? Arr({Obj({{"expression", "true"}}), validation})
+                                                                      : Arr({validation}));
+  if (!draw.Flag("has conditions", 3)) return policy;
+  int count = 0;
+  return policy.With("matchConditions", draw.List("conditions", 2, 3, [&](Draw& in) {
+    return Obj({{"name", "c" + std::to_string(count++)},
+                {"expression", in.Pick("expression", {"true", kError, kError, "oldObject == null", "oldObject == null",
+                                                      "object != null", "namespaceObject != null"})}});
+  }));
+}
+
+Value DrawPolicyBinding(Draw& draw, const PolicyWorld& world, const Value& policy) {
+  Value binding = Obj({{"policyName", "$T"}});
+  const Value warn = Arr({"Warn"});
+  draw.Set(
+      binding, "validationActions",
+      {warn, warn, warn, warn, warn, Arr({"Audit", "Warn"}), Arr({"Deny"}), Arr({"Audit", "Deny"}), Arr({"Audit"})});
+  if (!draw.Flag("matches all", 6)) binding = binding.With("matchResources", DrawMatchResources(draw, world, 3));
+  if (policy.Has("paramKind") == draw.Flag("lacks or wastes paramRef", 6)) return binding;
+  Value ref = Obj({{"parameterNotFoundAction", draw.Pick("parameterNotFoundAction", {"Allow", "Deny"})}});
+  ref = draw.Flag("by selector")
+            ? ref.With("selector", draw.One("parameters", DrawColourSelector).With({"matchLabels", "parameter"}, "yes"))
+            : ref.With("name", draw.Pick("name", {"red", "blue", "plain", "missing"}));
+  const size_t ns =
+      static_cast<size_t>(draw.Between("namespace", 0, policy["paramKind"]["kind"] == Value("Global") ? 7 : 3));
+  return binding.With("paramRef", ns == 1 || ns == 2 ? ref.With("namespace", NameOf(world.namespaces[ns - 1])) : ref);
+}
+
+Value DrawPolicyTrial(Draw& draw, const PolicyWorld& world) {
+  const auto target = [](Draw& in, const std::vector<Value>& resources) {
+    return Obj({{"resource", in.Pick("resource", resources)}, {"namespace", in.Between("namespace", 0, 1)}});
+  };
+  const auto labels = [](Draw& in) {
+    Value drawn = Obj({{"trial", in.Flag("foreign", 12) ? "$T-other" : "$T"}});
+    in.Set(drawn, "colour", {nullptr, "red", "blue"});
+    return drawn;
+  };
+  const Value stored = target(draw, {kLocals, kLocals, kGlobals}).With("old", draw.One("old", labels));
+  const auto request = [&](Draw& in) {
+    const std::string operation =
+        in.Text("operation", {"CREATE", "CREATE", "CREATE", "UPDATE", "UPDATE", "status", "DELETE"});
+    Value drawn = operation == "CREATE" ? target(in, {kLocals, kLocals, kLocals, kGlobals, "namespaces"}) : stored;
+    if (operation != "DELETE") drawn = drawn.With("new", operation == "status" ? stored["old"] : in.One("new", labels));
+    return drawn.With("operation", operation == "status" ? "UPDATE" : operation)
+        .With("subresource", operation == "status" ? "/status" : "")
+        .With("name", operation == "CREATE" ? "$T-new" : "$T-old")
+        .With("version", drawn["resource"] == Value("namespaces") ? "v1" : in.Pick("version", {"v1", "v2"}));
+  };
+  const Value policy = draw.One("policy", [&](Draw& in) { return DrawPolicy(in, world); });
+  return Obj({{"policy", policy},
+              {"bindings", draw.List("bindings", 2, 5, [&](Draw& in) { return DrawPolicyBinding(in, world, policy); })},
+              {"stored", stored},
+              {"requests", draw.List("requests", 3, 13, request)}});
+}
+
+bool Selects(const Value& selector, const Value& labels) {
+  const Value& requirement = selector["matchExpressions"][0];
+  const std::string op = requirement["operator"].str();
+  const bool meets = op.empty() || (op == "NotIn" ? !Lists(requirement["values"], labels["colour"])
+                                                  : labels.Has("colour") == (op == "Exists"));
+  return meets && std::ranges::all_of(selector["matchLabels"].members(),
+                                      [&](const api::Member& each) { return labels[each.key.text()] == each.value; });
+}
+
+bool Matches(const Value& match, const Value& request, const PolicyWorld& world, const Reading& reading) {
+  const std::string resource = request["resource"].str();
+  const std::string subresource = request["subresource"].str();
+  const auto is_matched = [&](const Value& rule) {
+    const auto covers = [&](const char* list, const Value& item) {
+      return Lists(rule[list], item) || Lists(rule[list], "*");
+    };
+    const auto names = [&](const std::string& pattern) { return Lists(rule["resources"], pattern); };
+    const bool has_equivalent = match["matchPolicy"] != Value("Exact") && resource != "namespaces" &&
+                                (covers("apiVersions", "v1") || covers("apiVersions", "v2"));
+    const bool is_below = !subresource.empty() || reading.contains(kMatchesParent);
+    return covers("operations", request["operation"]) &&
+           covers("apiGroups", resource == "namespaces" ? "" : world.group) &&
+           (covers("apiVersions", request["version"]) || has_equivalent) &&
+           (names(resource + subresource) || names("*" + subresource) || names("*/*") ||
+            (is_below && names(resource + "/*"))) &&
+           rule["scope"] != Value(resource == kLocals ? "Cluster" : "Namespaced") &&
+           (rule["resourceNames"].empty() || Lists(rule["resourceNames"], request["name"]));
+  };
+  const auto is_selected = [&](const char* object) {
+    return request.Has(object) && Selects(match["objectSelector"], request[object]);
+  };
+  const Value& of_namespace =
+      resource == "namespaces" ? request["new"] : world.NamespaceOf(request)["metadata"]["labels"];
+  return (!match.Has("resourceRules") || std::ranges::any_of(match["resourceRules"].items(), is_matched)) &&
+         std::ranges::none_of(match["excludeResourceRules"].items(), is_matched) &&
+         (is_selected("old") || is_selected("new")) &&
+         (resource == kGlobals || Selects(match["namespaceSelector"], of_namespace));
+}
+
+enum class Evaluation : unsigned char { kPasses, kFalse, kFailure, kMisconfigured, kUnclear };
+
+Evaluation Evaluate(const Value& policy, const Value& ref, const Value& request, const PolicyWorld& world,
+                    const Reading& reading) {
+  const bool is_local = request["resource"] == Value(kLocals);
+  bool is_skipped = false;
+  bool has_error = false;
+  for (const Value& condition : policy["matchConditions"].items()) {
+    const std::string text = condition["expression"].str();
+    has_error = has_error || text == kError;
+    is_skipped = is_skipped || (text == "oldObject == null" && request.Has("old")) ||
+                 (text == "object != null" && !request.Has("new")) ||
+                 (text == "namespaceObject != null" && (!is_local || reading.contains(kLacksNamespace)));
+  }
+  bool passes = false;
+  if (policy.Has("paramKind") && !ref.is_null()) {
+    const bool is_global = policy["paramKind"]["kind"] == Value("Global");
+    const std::string ns = ref.Has("namespace") || is_global ? ref["namespace"].str()
+                           : is_local                        ? NameOf(world.NamespaceOf(request))
+                                                             : "";
+    std::vector<Value> found = world.parameters;
+    std::erase_if(found, [&](const Value& each) {
+      const Value& metadata = each["metadata"];
+      return metadata["namespace"].str() != ns ||
+             !(ref.Has("name") ? metadata["name"] == ref["name"] : Selects(ref["selector"], metadata["labels"]));
+    });
+    // The text does not say whether a namespace is in itself, nor whether conditions come before parameters.
+    if (!is_global && ns.empty() && request["resource"] == Value("namespaces")) return Evaluation::kUnclear;
+    if (is_global != ns.empty() || (found.empty() && ref["parameterNotFoundAction"] == Value("Deny"))) {
+      return is_skipped ? Evaluation::kUnclear : Evaluation::kMisconfigured;
+    }
+    if (found.empty()) return Evaluation::kPasses;
+    passes = std::ranges::all_of(found, [](const Value& each) { return each["spec"]["passes"].AsBool(); });
+  }
+  if (is_skipped) return Evaluation::kPasses;
+  const auto is_error = [](const Value& each) { return each["expression"] == Value(kError); };
+  if (has_error || std::ranges::any_of(policy["validations"].items(), is_error)) return Evaluation::kFailure;
+  return passes ? Evaluation::kPasses : Evaluation::kFalse;
+}
+
+// The status codes of a denial, or the numbers of the bindings that warn. It is empty if the text is unclear.
+std::vector<Value> ResultsOf(const Value& input, const Value& request, const PolicyWorld& world,
+                             const Reading& reading) {
+  const Value& policy = input["policy"];
+  std::vector<Value> denials;
+  Value warning = Value::EmptyArray();
+  for (size_t i = 0; i < input["bindings"].size() && Matches(policy["matchConstraints"], request, world, reading);
+       ++i) {
+    const Value& binding = input["bindings"][i];
+    if (!Matches(binding["matchResources"], request, world, reading)) continue;
+    const Evaluation evaluation = Evaluate(policy, binding["paramRef"], request, world, reading);
+    if (evaluation == Evaluation::kPasses ||
+        (evaluation != Evaluation::kFalse && policy["failurePolicy"] == Value("Ignore")))
+      continue;
+    if (evaluation == Evaluation::kUnclear) return {};
+    if (Lists(binding["validationActions"], "Warn")) warning = warning.Append(i);
+    if (!Lists(binding["validationActions"], "Deny") &&
+        !(evaluation == Evaluation::kMisconfigured && reading.contains(kAlwaysDenies)))
+      continue;
+    const std::string reason = policy["validations"][policy["validations"].size() - 1]["reason"].str();
+    if (evaluation != Evaluation::kFalse) denials.emplace_back(Obj({{"denied with", 422}}));
+    denials.push_back(Obj({{"denied with", reason.empty() ? 422 : reason == "Forbidden" ? 403 : 413}}));
+  }
+  return denials.empty() ? std::vector{Obj({{"warnings of the bindings", warning}})} : denials;
+}
+
+void CheckPolicyTrial(Trial& t, const Value& input, const PolicyWorld& world) {
+  const Value& stored = input["stored"];
+  t.Must(t.CreateAt(world.RefOf(stored.With("version", "v1")),
+                    world.ObjectOf(stored.With("version", "v1").With("name", t.Name("old")), stored["old"])),
+         "create an object");
+  t.MustCreate(client::kValidatingAdmissionPolicies, Named(t.prefix()).With("spec", input["policy"]));
+  const auto name_of = [&](size_t i) { return t.Name("binding-" + std::to_string(i)); };
+  for (size_t i = 0; i < input["bindings"].size(); ++i) {
+    t.MustCreate(client::kValidatingAdmissionPolicyBindings, Named(name_of(i)).With("spec", input["bindings"][i]));
+  }
+  world.AwaitBindings(t);
+  Judge judge(t, {kMatchesParent, kAlwaysDenies, kLacksNamespace});
+  for (const Value& request : input["requests"].items()) {
+    const auto allowed = [&](const Reading& reading) { return ResultsOf(input, request, world, reading); };
+    if (allowed({}).empty() || allowed({kMatchesParent}).empty() || allowed({kLacksNamespace}).empty() ||
+        allowed({kMatchesParent, kLacksNamespace}).empty())
+      continue;
+    const auto send = [&] {
+      const Exchange answer = world.Try(t, request);
+      if (answer.status >= 300) return Obj({{"denied with", answer.status}});
+      Value warning = Value::EmptyArray();
+      for (size_t i = 0; i < input["bindings"].size(); ++i) {
+        if (HasWarning(answer, name_of(i))) warning = warning.Append(i);
+      }
+      return Obj({{"warnings of the bindings", warning}});
+    };
+    const Value result = judge.Await(kMatching, "the result of " + api::ToJson(request), send, allowed);
+    t.Saw(result.Has("denied with") ? "denied" : result["warnings of the bindings"].empty() ? "ignored" : "warned");
+  }
+  judge.Finish();
+}
+
+}  // namespace
+
+BEHAVIOUR("properties/admission/policy-matching") {
+  const PolicyWorld world = PreparePolicies(t);
+  CheckModel(t, {.generate = [&](Draw& draw) { return DrawPolicyTrial(draw, world); },
+                 .check = [&](Trial& trial, const Value& input) { CheckPolicyTrial(trial, input, world); },
+                 .outcomes = {"denied", "warned", "ignored"},
+                 .covers = {{client::kValidatingAdmissionPolicies, "spec"},
+                            {client::kValidatingAdmissionPolicyBindings, "spec"}},
+                 .trials = 50,
+                 .at_once = 15});
+}
+
+}  // namespace kp::conformance

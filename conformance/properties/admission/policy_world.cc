@@ -1,0 +1,113 @@
+#include "conformance/properties/admission/policy_world.h"
+
+#include <algorithm>
+
+#include "conformance/trials/draw.h"
+#include "reference/api/codecs/json.h"
+
+namespace kp::conformance {
+namespace {
+
+void DefineKind(Context& t, const client::Resource& resource, const char* kind) {
+  const Value version =
+      Yaml(R"({served: true, subresources: {status: {}}, schema: {openAPIV3Schema: {type: object, properties: {
+      spec: {type: object, properties: {passes: {type: boolean}}}, status: {type: object}}}}})");
+  const Value spec = Obj({{"group", resource.group},
+                          {"scope", resource.namespaced ? "Namespaced" : "Cluster"},
+                          {"names", Obj({{"plural", resource.plural}, {"kind", kind}})},
+                          {"versions", Arr({version.With("name", "v1").With("storage", true),
+                                            version.With("name", "v2").With("storage", false)})}});
+  t.MustCreate(client::kCustomResourceDefinitions, Named(resource.QualifiedName()).With("spec", spec));
+  t.Eventually("the objects of " + resource.QualifiedName() + " are served", [&] { return t.List(resource).ok(); });
+}
+
+Value CreationOf(const char* resource, const Value& labels) {
+  return Yaml("{version: v1, namespace: 0, name: probe, operation: CREATE}")
+      .With("resource", resource)
+      .With("new", labels);
+}
+
+void BindMarker(Context& t, const PolicyWorld& world, const std::string& name) {
+  const Value spec = Yaml("{validationActions: [Warn], paramRef: {name: red, parameterNotFoundAction: Allow}}")
+                         .With("policyName", world.marker)
+                         .With({"matchResources", "objectSelector", "matchLabels", "marker"}, name);
+  t.MustCreate(client::kValidatingAdmissionPolicyBindings, Named(name).With("spec", spec));
+}
+
+}  // namespace
+
+client::ObjectRef PolicyWorld::RefOf(const Value& request) const {
+  const std::string resource = request["resource"].str();
+  if (resource == "namespaces") return {client::kNamespaces, "", "", ""};
+  const bool is_local = resource == kLocals;
+  return {{group, request["version"].str(), resource, is_local}, is_local ? NameOf(NamespaceOf(request)) : "", "", ""};
+}
+
+Value PolicyWorld::ObjectOf(const Value& request, const Value& labels) const {
+  const client::Resource resource = RefOf(request).resource;
+  const Value object = WithLabels(Named(request["name"].AsString()), labels);
+  // The cluster's own policies may require these labels.
+  if (resource == client::kNamespaces)
+    return WithLabels(object, namespaces[0]["metadata"]["labels"].Without("kubernetes.io/metadata.name"));
+  return object.With("apiVersion", resource.GroupVersion()).With("kind", resource.namespaced ? "Local" : "Global");
+}
+
+Exchange PolicyWorld::Try(Context& t, const Value& request) const {
+  const std::string collection = client::PathOf(RefOf(request));
+  if (request["operation"] == Value("CREATE")) {
+    return Send(t, "POST", collection + "?dryRun=All",
+                {.content_type = "application/json", .body = api::ToJson(ObjectOf(request, request["new"]))});
+  }
+  const std::string target = collection + "/" + request["name"].str() + request["subresource"].str() + "?dryRun=All";
+  if (request["operation"] == Value("DELETE")) return Send(t, "DELETE", target);
+  const Value patch = Value().With({"metadata", "labels"}, request["new"].With("colour", request["new"]["colour"]));
+  return Send(t, "PATCH", target, {.content_type = "application/merge-patch+json", .body = api::ToJson(patch)});
+}
+
+void PolicyWorld::AwaitBindings(Trial& t) const {
+  const std::string name = t.Name("marker");
+  BindMarker(t, *this, name);
+  t.Eventually("the bindings are in effect", [&] {
+    if (HasStockApiserver(t)) t.Sleep(600ms);  // it compiles policies once a second, so earlier requests are wasted
+    return HasWarning(Try(t, CreationOf(kLocals, Obj({{"marker", name}}))), name);
+  });
+}
+
+PolicyWorld PreparePolicies(Context& t) {
+  PolicyWorld world{.group = t.UniqueName("g") + ".example.com", .marker = t.UniqueName("marker")};
+  world.namespaces.push_back(t.MustGet(client::kNamespaces, t.ns()));
+  world.namespaces.push_back(
+      t.MustCreate(client::kNamespaces, WithLabels(Named(t.UniqueName("kp")), Yaml("{colour: red}"))));
+  DefineKind(t, {world.group, "v1", kGlobals, false}, "Global");
+  DefineKind(t, {world.group, "v1", kLocals, true}, "Local");
+  const std::vector<std::string> names = {"red", "blue", "plain"};
+  for (size_t place = 0; place < 3; ++place) {
+    for (size_t i = 0; i < names.size(); ++i) {
+      const Value request =
+          CreationOf(place < 2 ? kLocals : kGlobals, {}).With("namespace", place % 2).With("name", names[i]);
+      const Value labels = i < 2 ? Obj({{"parameter", "yes"}, {"colour", names[i]}}) : Obj({{"parameter", "yes"}});
+      const Value object = world.ObjectOf(request, labels).With({"spec", "passes"}, i != place);
+      world.parameters.push_back(t.Must(t.CreateAt(world.RefOf(request), object), "create a parameter"));
+    }
+  }
+  const Value rule = Yaml("{operations: [CREATE], apiVersions: [v1]}")
+                         .With("apiGroups", Arr({world.group}))
+                         .With("resources", Arr({kLocals}));
+  const Value policy = Yaml("{failurePolicy: Ignore, validations: [{expression: 'false'}]}")
+                           .With({"matchConstraints", "resourceRules"}, Arr({rule}))
+                           .With("paramKind", Obj({{"apiVersion", world.group + "/v1"}, {"kind", "Local"}}));
+  t.MustCreate(client::kValidatingAdmissionPolicies, Named(world.marker).With("spec", policy));
+  BindMarker(t, world, world.marker);
+  // Kubernetes needs up to 30 seconds to discover the kind of the parameters.
+  t.Eventually("a policy with custom parameters is in effect", [&] {
+    return HasWarning(world.Try(t, CreationOf(kLocals, Obj({{"marker", world.marker}}))), world.marker);
+  });
+  return world;
+}
+
+bool HasWarning(const Exchange& answer, std::string_view own_text) {
+  return std::ranges::any_of(answer.headers.All("warning"),
+                             [&](std::string_view text) { return text.find(own_text) != std::string_view::npos; });
+}
+
+}  // namespace kp::conformance
