@@ -26,6 +26,8 @@ constexpr Rule kEndpointsOfPods{
 constexpr Rule kSliceOwner{
     "An EndpointSlice is owned by its Service, has unique endpoints, and is labelled if headless.",
     "concepts/services-networking/endpoint-slices/#ownership"};
+constexpr Rule kNoSelector{"The controller creates no EndpointSlice for a Service without a selector.",
+                           "concepts/services-networking/service/#services-without-selectors"};
 constexpr Rule kSlicePorts{"Each EndpointSlice that the controller generates has at least one port.",
                            "reference/kubernetes-api/service-resources/endpoint-slice-v1/#EndpointSlice"};
 constexpr Rule kHeadlessPorts{"A headless Service ignores targetPort.",
@@ -366,6 +368,8 @@ class SliceTrial {
       Facts facts;
       AddSliceFacts(slice, facts);
       t_.Equal(kEndpointsOfPods, "the error in a version" + of, Difference(facts, ever), "none");
+      t_.Equal(kNoSelector, "the selector of the Service" + of, service["spec"].Has("selector") ? "set" : "absent",
+               "set");
       t_.Equal(kSliceOwner, "the owner" + of, slice["metadata"]["ownerReferences"][0]["uid"], UidOf(service));
       t_.Equal(kSliceOwner, "the presence of the headless label" + of,
                slice["metadata"]["labels"].Has("service.kubernetes.io/headless"),

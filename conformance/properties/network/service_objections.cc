@@ -96,7 +96,7 @@ void ObjectToAddresses(const Value& old, const Value& spec, const ServiceWorld& 
   no.If(!families.empty() && !Lists(world.families, families[0]), "the cluster lacks its IP family");
   no.is_open |= families.size() > world.families.size() ||
                 (policy != "SingleStack" && families.size() < old["ipFamilies"].size());
-  no.is_open |= families.size() < spec["clusterIPs"].size();
+  no.is_open |= families.size() < spec["clusterIPs"].size() || spec["clusterIPs"].size() < old["clusterIPs"].size();
   if (address.is_string() && !IsHeadless(spec)) {
     no.If(!families.empty() && families[0].str() != FamilyOf(address.AsString()), "its clusterIP has another family");
   }
