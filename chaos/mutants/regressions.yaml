@@ -57,7 +57,7 @@
   breaks: a suspended Job that needs no completions does not complete
   by: [batch/job/without-completions-completes-while-suspended]
   in: reference/controllers/job/sync.cc
-  before: active_count_ == 0 && progress_.succeeded >= needed
+  before: (active_count_ == 0 || job_.IsSuspended()) && progress_.succeeded >= needed
   insert: '!job_.IsSuspended() &&'
 - name: job-has-no-active-pods-during-back-off
   breaks: a Job reports no active pods while its replacements are delayed

@@ -86,7 +86,8 @@ void JobSync::Run(Retries& retries) {
   } else {
     if (!job_.IsBeingDeleted()) ManagePods();
     const int64_t needed = job_.Completions().value_or(1);
-    if (active_count_ == 0 && progress_.succeeded >= needed) {
+    // The pods that a suspension releases are deleted in the next turn, and are not waited for.
+    if ((active_count_ == 0 || job_.IsSuspended()) && progress_.succeeded >= needed) {
       outcome = {
           .succeeded = true, .reason = "CompletionsReached", .message = "Reached expected number of succeeded pods"};
     }
@@ -211,8 +212,9 @@ JobSync::Count JobSync::WhatCounts(const PodView& pod, const std::optional<JobOu
     const bool is_known = job_.IsIndexed() ? counted_indexes_.Has(*index) : IsListed(job_.UncountedSucceeded(), pod);
     return is_known ? Count::kNothing : Count::kSuccess;
   }
-  // With a failed Job all of its pods fail. Once it has succeeded, nobody waits for the others.
-  const bool has_failed = outcome ? !outcome->succeeded || pod.Phase() == "Failed" : HasFailed(job_, pod);
+  // With a failed Job all of its pods fail. The pods that a success policy ends do not.
+  const bool is_lingering = outcome && !job_.SuccessRules().empty() && !pod.HasEnded();
+  const bool has_failed = (outcome && !outcome->succeeded) || (HasFailed(job_, pod) && !is_lingering);
   return has_failed && RuleFor(job_, pod).counts() ? Count::kFailure : Count::kNothing;
 }
 
