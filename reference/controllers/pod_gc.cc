@@ -25,6 +25,8 @@ using client::kPods;
 constexpr std::string_view kReason = "DeletionByPodGC";
 // So long a node must have been missing: one that comes back in time keeps its pods.
 constexpr Duration kQuarantine = 40s;
+// So long an unscheduled pod stays terminating before it is marked as failed. Upstream takes up to 20 seconds.
+constexpr Duration kUnscheduledDelay = 2s;
 // How often the pods that have ended are counted, at most.
 constexpr Duration kCountEvery = 20s;
 // The key that stands for all of them. Those of pods begin with a namespace.
@@ -76,6 +78,10 @@ class PodGcController : public Controller {
     const bool abandoned = pod.IsBeingDeleted() && (name.empty() || IsOutOfService(node));
     if (!orphaned && !abandoned) return plan;
     if (orphaned && IsInQuarantine(name, view.steady(), plan)) return plan;
+    if (name.empty() && !IsFailed(pod) && now < *pod.DeletionTimestamp() + kUnscheduledDelay) {
+      plan.RequeueAfter(*pod.DeletionTimestamp() + kUnscheduledDelay - now);
+      return plan;
+    }
     if (orphaned) plan.guards.push_back(ObjectIsAbsent{{kNodes, "", name, ""}});
     if (IsFailed(pod)) {
       plan.writes.push_back(Write::DeleteThis(kPods, pod.object(), {.grace_period_seconds = 0}));

@@ -27,7 +27,7 @@ class PodGcTest : public testing::Test {
   Plan Look(const Value& pod, Duration since_start = {}) {
     pods_["d/p"] = pod;
     view_.set_steady(Time{since_start});
-    return controller_->Reconcile(view_, "d/p", {});
+    return controller_->Reconcile(view_, "d/p", now_);
   }
   // "mark", "delete" or "".
   std::string Step(const Value& pod) {
@@ -40,6 +40,7 @@ class PodGcTest : public testing::Test {
     return WokenBy(resource, old, now, *controller_, view_);
   }
 
+  WallTime now_ = *ParseRfc3339("2025-01-01T00:00:01Z");
   const Value pod_ =
       Obj({{"metadata", Obj({{"name", "p"}, {"namespace", "d"}, {"uid", "u"}})}, {"spec", Obj({{"nodeName", "n"}})}});
   const Value waiting_ = pod_.With("spec", Obj({}));
@@ -120,6 +121,8 @@ TEST_F(PodGcTest, ATerminatingPodIsDeletedWhereNoKubeletCanEndIt) {
   EXPECT_EQ(Step(going_), "") << "its kubelet does";
   EXPECT_EQ(Step(waiting_), "");
   const Value unscheduled = going_.With("spec", Obj({}));
+  EXPECT_EQ(Step(unscheduled), "") << "it has only just been deleted";
+  now_ += 1s;
   EXPECT_EQ(Step(unscheduled), "mark");
   EXPECT_EQ(Step(unscheduled.With({"status", "phase"}, "Failed")), "delete");
   nodes_["n"] = tainted_;
