@@ -164,6 +164,7 @@ class Sweeper {
       const auto ns = Get({client::PathOf(thing.ref)})[0];
       if (!ns.ok()) continue;
       ReleaseNamespace(*ns);
+      ReleasePods(thing.ref.name);
       if (api::HasCondition(*ns, "NamespaceFinalizersRemaining", "True")) ReleaseContent(*ns);
     }
   }
@@ -186,6 +187,17 @@ class Sweeper {
   void ReleaseObject(const std::string& path, const Value& object) {
     if (const auto patch = conformance::ReleasingPatch(object))
       Send("PATCH", path, "application/merge-patch+json", *patch);
+  }
+
+  // The namespace controller may wait for the pods before it deletes or reports anything else. A Job with
+  // backoffLimitPerIndex keeps its finalizer on a deleted pod until it has created the replacement, which it cannot.
+  void ReleasePods(const std::string& ns) {
+    const std::string path = client::PathOf({client::kPods, ns, "", ""});
+    const auto list = List({path}, kNamesOnly)[0];
+    if (!list.ok() || (*list)["items"].empty()) return;
+    for (const Value& pod : (*list)["items"].items()) ReleaseObject(path + "/" + pod["metadata"]["name"].str(), pod);
+    Send("DELETE", client::PathOf({client::kJobs, ns, "", ""}), "application/json",
+         api::Obj({{"apiVersion", "v1"}, {"kind", "DeleteOptions"}, {"propagationPolicy", "Background"}}));
   }
 
   // The namespace controller names the resources that are left.
