@@ -1,6 +1,6 @@
 - name: deployment-ignores-max-surge
   breaks: a roll-out makes more pods than maxSurge allows
-  by: [apps/deployment/keeps-within-surge-and-unavailable]
+  by: [apps/deployment/keeps-within-surge-and-unavailable, properties/workloads/deployments]
   in: reference/controllers/deployment/sets.cc
   replace: wanted + BoundsOf(deployment).max_surge
   with: wanted * 2
@@ -441,7 +441,7 @@
   insert: return false;
 - name: replicaset-ignores-deletion-cost
   breaks: pods of higher deletion cost go as readily as others
-  by: [apps/replicaset/deletes-pods-of-lower-deletion-cost-first]
+  by: [apps/replicaset/deletes-pods-of-lower-deletion-cost-first, properties/workloads/replica-sets]
   in: reference/controllers/framework/deletion_order.cc
   replace: ready, cost,
   with: ready, int64_t{0},

@@ -7,7 +7,7 @@
   with: healthy
 - name: budget-rounds-down
   breaks: minAvailable as a percentage is rounded down
-  by: [pods/budget/percentages-are-rounded-up]
+  by: [pods/budget/percentages-are-rounded-up, properties/workloads/disruption-budgets]
   in: reference/controllers/disruption.cc
   replace: ScaledAmount(least, expected->count, Rounding::kUp)
   with: ScaledAmount(least, expected->count, Rounding::kDown)

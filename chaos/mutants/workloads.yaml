@@ -33,7 +33,7 @@
   with: int64_t i = set_.Partition(); i < static_cast<int64_t>(replicas_.size()) && budget > 0; ++i
 - name: statefulset-ignores-its-partition
   breaks: a roll-out replaces all pods
-  by: [apps/statefulset/keeps-pods-before-the-partition]
+  by: [apps/statefulset/keeps-pods-before-the-partition, properties/workloads/stateful-sets]
   in: reference/controllers/statefulset/sync.cc
   replace: i >= set_.Partition() && budget > 0
   with: i >= 0 && budget > 0
@@ -160,6 +160,7 @@
   by:
     - batch/job/fails-by-its-failure-policy
     - batch/job/leaves-disrupted-pods-out-of-account
+    - properties/workloads/jobs
   in: reference/controllers/job/job_pods.cc
   function: FailureRule RuleFor(
   insert: return {};

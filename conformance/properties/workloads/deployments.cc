@@ -1,0 +1,329 @@
+// The Deployment controller: the sizes of its ReplicaSets during rollouts, its history and its status.
+#include <algorithm>
+#include <map>
+
+#include "conformance/properties/workloads/stage.h"
+#include "reference/base/strings.h"
+
+namespace kp::conformance::workloads {
+namespace {
+
+constexpr Rule kSurge{
+    "A rolling update scales the new ReplicaSet up as far as replicas and maxSurge allow, and no further.",
+    "concepts/workloads/controllers/deployment/#max-surge"};
+constexpr Rule kUnavailable{
+    "A rolling update scales old ReplicaSets down as far as maxUnavailable allows, and no further.",
+    "concepts/workloads/controllers/deployment/#max-unavailable"};
+constexpr Rule kRecreate{"With Recreate, the old pods are deleted at once, and new ones follow when they have ended.",
+                         "concepts/workloads/controllers/deployment/#recreate-deployment"};
+constexpr Rule kProportion{"Scaling during a rollout is spread over the ReplicaSets in proportion to their sizes.",
+                           "concepts/workloads/controllers/deployment/#proportional-scaling"};
+constexpr Rule kPause{"A paused Deployment can be scaled, but no rollout begins or advances.",
+                      "concepts/workloads/controllers/deployment/#pausing-and-resuming-a-deployment"};
+constexpr Rule kRevisions{
+    "Each template has one ReplicaSet. That of the current template has the highest revision and the change cause.",
+    "concepts/workloads/controllers/deployment/#rolling-back-a-deployment"};
+constexpr Rule kCleanUp{"When a rollout is complete, the empty ReplicaSets beyond revisionHistoryLimit are deleted.",
+                        "concepts/workloads/controllers/deployment/#clean-up-policy"};
+constexpr Rule kDeploymentStatus{
+    "The status counts the pods. Its conditions tell whether enough are available, and whether the rollout is "
+    "complete.",
+    "concepts/workloads/controllers/deployment/#deployment-status"};
+constexpr std::string_view kChangeCause = "kubernetes.io/change-cause";
+
+Value DrawStrategy(Draw& draw) {
+  if (draw.Flag("Recreate", 4)) return Obj({{"type", "Recreate"}});
+  Value limits = Value::EmptyObject();
+  draw.Set(limits, "maxSurge", {nullptr, 0, "0%", 1, 2, "10%", "50%", "100%"});
+  std::vector<Value> unavailable = {nullptr, 1, 2, 9, "10%", "50%", "70%", "100%"};
+  if (!limits.Has("maxSurge") || RoundedUp(limits["maxSurge"], 1) > 0) unavailable.insert(unavailable.end(), {0, "0%"});
+  draw.Set(limits, "maxUnavailable", unavailable);
+  Value strategy = Obj({{"rollingUpdate", limits}});
+  draw.Set(strategy, "type", {nullptr, "RollingUpdate"});
+  return strategy;
+}
+
+Value DrawDeploymentAction(Draw& draw) {
+  return Obj({{"do", draw.Pick("do", {"available", "available", "available", "update", "update", "update", "scale",
+                                      "scale", "pause", "unready", "ready", "Failed", "hold", "release", "delete"})},
+              {"number", draw.Between("number", 0, 6)}});
+}
+
+Value DrawDeployment(Draw& draw) {
+  Value spec = Obj({{"strategy", draw.One("strategy", DrawStrategy)}});
+  draw.Set(spec, "replicas", {nullptr, 2, 3, 3, 4, 4, 5, 0});
+  draw.Set(spec, "minReadySeconds", {nullptr, kLongReadySeconds});
+  if (spec.Has("minReadySeconds")) spec = spec.With("progressDeadlineSeconds", 2 * kLongReadySeconds);
+  draw.Set(spec, "revisionHistoryLimit", {nullptr, 0, 1, 2});
+  return Obj({{"spec", spec},
+              {"first pods", draw.Pick("first pods", {"Pending", "available", "available", "held", "held"})},
+              {"actions", draw.List("actions", 1, 14, DrawDeploymentAction)},
+              {"completes", draw.Flag("completes")}});
+}
+
+int64_t SizeOf(const Value& set) { return set["spec"]["replicas"].AsInt(); }
+int64_t Annotated(const Value& object, const std::string& key) {
+  return ParseInt(object["metadata"]["annotations"]["deployment.kubernetes.io/" + key].AsString()).value_or(-1);
+}
+
+class DeploymentTrial {
+ public:
+  explicit DeploymentTrial(Trial& t) : t_(t) {}
+
+  void Run(const Value& input) {
+    asked_ = input["spec"];
+    const Value deployment = Workload(t_, "Deployment", "deployment", asked_, Obj({{"version", "0"}}));
+    sent_ = t_.MustCreate(client::kDeployments, deployment.With({"metadata", "annotations", kChangeCause}, "0"));
+    Settle();
+    if (input["first pods"] != Value("Pending")) {
+      for (const Value& pod : pods_) stage_.Report(pod, "available");
+      Settle();
+    }
+    if (input["first pods"] == Value("held")) {
+      stage_.Hold(Choose(pods_, 0, IsActive));
+      Settle();
+    }
+    Act("update", 0);
+    for (const Value& action : input["actions"].items()) Act(action["do"].str(), action["number"].AsInt());
+    if (input["completes"].AsBool()) {
+      if (IsPaused()) Act("pause", 0);
+      while (Count(pods_, IsTerminating) > 0) Act("release", 0);
+      for (int left = 20; left > 0 && !IsComplete(); --left) Act("available", 0);
+      t_.Equal(kDeploymentStatus, "the rollout", IsComplete() ? "complete" : "incomplete", "complete");
+    }
+    stage_.Finish();
+  }
+
+ private:
+  bool IsPaused() const { return sent_["spec"]["paused"].AsBool(); }
+  bool Rolls() const { return asked_["strategy"]["type"] != Value("Recreate"); }
+  int64_t Replicas() const { return asked_["replicas"].AsInt(1); }
+  Value Limit(std::string_view name) const {
+    const Value& limit = asked_["strategy"]["rollingUpdate"][name];
+    return !Rolls() ? 0 : limit.is_null() ? "25%" : limit;
+  }
+  int64_t Most() const { return Replicas() == 0 ? 0 : Replicas() + RoundedUp(Limit("maxSurge"), Replicas()); }
+  // maxUnavailable cannot be 0 if maxSurge is 0, so it is then not rounded down to 0.
+  int64_t Least() const {
+    const int64_t unavailable = RoundedDown(Limit("maxUnavailable"), Replicas());
+    return std::max<int64_t>(Replicas() - std::max<int64_t>(unavailable, Rolls() && Most() == Replicas() ? 1 : 0), 0);
+  }
+  bool IsNew(const Value& object) const {
+    return LabelOf(object, "version") == LabelOf(sent_["spec"]["template"], "version");
+  }
+  int64_t Available() const {
+    return Count(pods_, [&](const Value& pod) { return IsAvailable(pod, asked_); });
+  }
+  int64_t NewAvailable() const {
+    return Count(pods_, [&](const Value& pod) { return IsNew(pod) && IsAvailable(pod, asked_); });
+  }
+  int64_t OldRunning() const {
+    return Count(pods_, [&](const Value& pod) { return !IsNew(pod) && !IsFinished(pod); });
+  }
+  Value NewSet() const {
+    return Choose(sets_, 0, [&](const Value& set) { return IsNew(set); });
+  }
+  int64_t Total() const {
+    int64_t total = 0;
+    for (const Value& set : sets_) total += SizeOf(set);
+    return total;
+  }
+  bool IsSaturated() const { return NewSet().At({"status", "availableReplicas"}).AsInt() == Replicas(); }
+  bool IsComplete() const { return NewAvailable() == Replicas() && Count(pods_, IsActive) == Replicas(); }
+
+  void Act(const std::string& what, int64_t number) {
+    const auto is_unavailable = [&](const Value& pod) { return IsActive(pod) && !IsAvailable(pod, asked_); };
+    if (what == "update") {
+      const std::string version = std::to_string((ParseInt(cause_).value_or(0) + 1 + number % 3) % 4);
+      cause_ = version;
+      sent_ = stage_.Edit(client::kDeployments, sent_,
+                          VersionPatch(version).With({"metadata", "annotations", kChangeCause}, version));
+    } else if (what == "scale") {
+      is_scaling_ = number != Replicas();
+      asked_ = asked_.With("replicas", number);
+      sent_ = stage_.Edit(client::kDeployments, sent_, Value().With({"spec", "replicas"}, number));
+    } else if (what == "pause") {
+      sent_ = stage_.Edit(client::kDeployments, sent_, Value().With({"spec", "paused"}, !IsPaused()));
+    } else if (what == "available") {
+      stage_.Report(Choose(pods_, number, is_unavailable), what);
+    } else if (what == "hold") {
+      stage_.Hold(Choose(pods_, number, IsActive));
+    } else if (what == "release") {
+      stage_.Release(Choose(pods_, number, IsTerminating));
+    } else if (what == "delete") {
+      stage_.Delete(Choose(pods_, number, IsActive));
+    } else {
+      stage_.Report(Choose(pods_, number, IsActive), what);
+    }
+    Settle();
+  }
+
+  void OnPod(const Value& before, const Value& after) {
+    if (before.is_null() && !Rolls() && IsNew(after)) {
+      t_.Equal(kRecreate, "the number of old pods when a new one is created", OldRunning(), 0,
+               IsPaused() ? "paused-deployment-does-not-wait-to-recreate" : "");
+    }
+    // OnSet judges the scale-downs of a paused Deployment.
+    if (IsPaused() && !is_scaling_) return;
+    if (Rolls() && IsDeletion(before, after) && IsAvailable(before, asked_) && !stage_.IsDeletedByUser(before)) {
+      const char* what = "the number of available pods after a deletion";
+      if (is_scaling_ && full_sets_ > 1 && Available() <= Least()) {
+        return stage_.Note(kUnavailable, what, std::to_string(Available() - 1), "at least " + std::to_string(Least()),
+                           "scaling-during-a-rollout-ignores-max-unavailable");
+      }
+      t_.InRange(kUnavailable, what, Available() - 1, Least(), INT32_MAX);
+    }
+  }
+
+  void OnSet(const Value& before, const Value& after) {
+    if (IsDeletion(before, after)) return OnSetDeleted(before);
+    if (after.is_null()) return;
+    if (before.is_null()) {
+      t_.Equal(kPause, "spec.paused when a ReplicaSet is created", IsPaused(), false);
+      t_.Equal(kRevisions, "a created ReplicaSet", IsNew(after) && NewSet().is_null() ? "needed" : "surplus", "needed");
+    }
+    const int64_t size = SizeOf(after);
+    const int64_t growth = size - SizeOf(before);
+    const bool is_scaled = is_scaling_ && SizeOf(before) > 0 && Annotated(before, "desired-replicas") != Replicas() &&
+                           Annotated(after, "desired-replicas") == Replicas();
+    if (is_scaled && Rolls() && full_sets_ > 1 && settled_total_ == settled_most_) {
+      const int64_t share = SizeOf(before) * Most();
+      const int64_t slack = full_sets_ > 2 ? 1 : 0;
+      t_.InRange(kProportion, "the size of a ReplicaSet that had " + std::to_string(SizeOf(before)), size,
+                 share / settled_total_ - slack, (share + settled_total_ - 1) / settled_total_ + slack);
+    }
+    if (growth > 0) t_.InRange(kSurge, "the sum of the sizes after a scale-up", Total() + growth, 0, Most());
+    if (growth > 0 && SizeOf(before) == 0 && Total() > 0 && (IsPaused() || !IsNew(after))) {
+      t_.Equal(IsPaused() ? kPause : kProportion, "the size of a ReplicaSet that was empty", size, 0);
+    }
+    if (is_scaled || growth == 0) return;
+    if (IsPaused()) {
+      // The pods of a paused Deployment are balanced, and the old ones go when the new ones are enough.
+      if (growth > 0 || is_scaling_ || was_saturated_ || IsSaturated()) return;
+      return t_.Equal(kPause, "the size of a ReplicaSet while paused", size, SizeOf(before));
+    }
+    if (IsNew(after)) {
+      t_.InRange(kSurge, "the size of the new ReplicaSet", size, std::min(SizeOf(before), Replicas()), Replicas());
+    } else {
+      t_.InRange(kSurge, "the size of an old ReplicaSet", size, 0, SizeOf(before));
+      if (Rolls()) t_.Saw("rolled");
+    }
+  }
+
+  void OnSetDeleted(const Value& set) {
+    const auto is_kept = [&](const Value& other) {
+      return !IsNew(other) && Annotated(other, "revision") > Annotated(set, "revision");
+    };
+    t_.Equal(kCleanUp, "a deleted ReplicaSet", IsNew(set) || SizeOf(set) > 0 ? "in use" : "unused", "unused");
+    t_.InRange(kCleanUp, "the number of old ReplicaSets that are newer than a deleted one", Count(sets_, is_kept),
+               asked_["revisionHistoryLimit"].AsInt(10), INT32_MAX);
+    if (Total() == Replicas() && IsSaturated()) return;
+    const char* what = "the rollout when a ReplicaSet is deleted";
+    if (!IsPaused()) t_.Equal(kCleanUp, what, "incomplete", "complete");
+    stage_.Note(kCleanUp, what, "incomplete", "complete", "paused-deployment-loses-its-history-early");
+  }
+
+  void Settle() {
+    stage_.Settle([this] {
+      const Value deployment = deployments_.empty() ? Value() : deployments_[0];
+      t_.Equal(kDeploymentStatus, "status.observedGeneration", deployment["status"]["observedGeneration"],
+               sent_["metadata"]["generation"]);
+      ExpectSizes();
+      ExpectStatus(deployment);
+    });
+    is_scaling_ = false;
+    was_saturated_ = IsSaturated();
+    settled_total_ = Total();
+    settled_most_ = Most();
+    full_sets_ = Count(sets_, [](const Value& set) { return SizeOf(set) > 0; });
+    if (IsComplete()) t_.Saw("complete");
+  }
+
+  void ExpectSizes() {
+    for (const Value& set : sets_) {
+      const auto is_own = [&](const Value& pod) {
+        return IsActive(pod) && ControllerOf(pod)["uid"].str() == UidOf(set);
+      };
+      t_.Equal(kSurge, "the number of pods of " + NameOf(set), Count(pods_, is_own), SizeOf(set));
+      t_.Equal(kRevisions, "the name of a ReplicaSet", NameOf(set),
+               NameOf(sent_) + "-" + LabelOf(set, "pod-template-hash"));
+    }
+    const int64_t fresh = SizeOf(NewSet());
+    const int64_t old = Total() - fresh;
+    if (IsPaused()) {
+      // The early clean-up may have taken the last ReplicaSet.
+      if (is_scaling_ && !sets_.empty()) t_.InRange(kPause, "the sum of the sizes", Total(), Replicas(), Most());
+      return;
+    }
+    if (!Rolls()) {
+      t_.Equal(kRecreate, "the size of the old ReplicaSets", old, 0);
+      if (OldRunning() > 0) return;
+      t_.Equal(kRecreate, "the size of the new ReplicaSet", fresh, Replicas());
+    } else {
+      t_.Equal(kSurge, "the size of the new ReplicaSet", fresh, std::min(Replicas(), Most() - old));
+      t_.InRange(kUnavailable, "the size of the old ReplicaSets", old, 0,
+                 std::max<int64_t>(Least() - NewAvailable(), 0));
+    }
+    t_.Equal(kRevisions, "the change cause", NewSet()["metadata"]["annotations"][kChangeCause], cause_);
+    for (const Value& set : sets_) {
+      if (IsNew(set)) continue;
+      t_.InRange(kRevisions, "an old revision", Annotated(set, "revision"), 1, Annotated(NewSet(), "revision") - 1);
+    }
+    if (!IsComplete()) return;
+    t_.InRange(kCleanUp, "the number of old ReplicaSets", std::ssize(sets_) - 1, 0,
+               asked_["revisionHistoryLimit"].AsInt(10));
+  }
+
+  void ExpectStatus(const Value& deployment) {
+    const Value& status = deployment["status"];
+    const auto expect = [&](const std::string& field, int64_t count) {
+      t_.Equal(kDeploymentStatus, "status." + field, status[field].AsInt(), count);
+    };
+    expect("replicas", Count(pods_, IsActive));
+    expect("updatedReplicas", Count(pods_, [&](const Value& pod) { return IsActive(pod) && IsNew(pod); }));
+    expect("readyReplicas", Count(pods_, [](const Value& pod) { return IsActive(pod) && IsReady(pod); }));
+    expect("availableReplicas", Available());
+    if (status.Has("terminatingReplicas")) expect("terminatingReplicas", Count(pods_, IsStopping));
+    // The API reference describes it both as the unavailable pods and as those that full capacity still needs.
+    t_.OneOf(kDeploymentStatus, "status.unavailableReplicas", status["unavailableReplicas"].AsInt(),
+             {Total() - Available(), std::max<int64_t>(Replicas() - Available(), 0)});
+    t_.Equal(kDeploymentStatus, "the condition Available", api::ConditionOf(deployment, "Available")["status"],
+             Available() >= Least() ? "True" : "False");
+    if (IsPaused() || (!Rolls() && OldRunning() > 0)) return;
+    t_.Equal(kRevisions, "the revision", Annotated(deployment, "revision"), Annotated(NewSet(), "revision"));
+    const Value& progress = api::ConditionOf(deployment, "Progressing");
+    const bool is_reported = progress["reason"] == Value("NewReplicaSetAvailable");
+    if (IsComplete()) t_.Equal(kDeploymentStatus, "the condition Progressing", progress["status"], "True");
+    if (IsComplete() || Total() > SizeOf(NewSet())) {
+      t_.Equal(kDeploymentStatus, "the use of the reason NewReplicaSetAvailable", is_reported, IsComplete());
+    }
+  }
+
+  Trial& t_;
+  Stage stage_{t_};
+  const Objects& sets_ = stage_.Follow(client::kReplicaSets, std::bind_front(&DeploymentTrial::OnSet, this));
+  const Objects& pods_ = stage_.Follow(client::kPods, std::bind_front(&DeploymentTrial::OnPod, this));
+  const Objects& deployments_ = stage_.Follow(client::kDeployments);
+  Value asked_;  // the spec without defaults
+  Value sent_;   // the Deployment after the user's last write
+  std::string cause_ = "0";
+  bool is_scaling_ = false;
+  // These describe the state before the last action.
+  bool was_saturated_ = false;
+  int64_t settled_total_ = 0;
+  int64_t settled_most_ = 0;
+  int64_t full_sets_ = 0;
+};
+
+}  // namespace
+
+BEHAVIOUR("properties/workloads/deployments") {
+  CheckModel(t, {.generate = DrawDeployment,
+                 .check = [](Trial& trial, const Value& input) { DeploymentTrial(trial).Run(input); },
+                 .outcomes = {"rolled", "complete"},
+                 .covers = {{client::kDeployments, "spec.strategy"}},
+                 .trials = Trials(t, 80, 4),
+                 .at_once = 4});
+}
+
+}  // namespace kp::conformance::workloads
