@@ -53,13 +53,8 @@ class CountedClaims final : public CountedObjects {
         .With(of_class + "persistentvolumeclaims", 1000);
   }
   Value ValuesFor(const Value& claim, std::string_view) const override {
-    Value names;
-    for (const Value& name :
-         {claim["spec"]["volumeAttributesClassName"], claim["status"]["currentVolumeAttributesClassName"],
-          claim["status"]["modifyVolumeStatus"]["targetVolumeAttributesClassName"]}) {
-      if (!name.empty()) names = names.Append(name);
-    }
-    return names;
+    const Value& name = claim["spec"]["volumeAttributesClassName"];
+    return name.empty() ? Value() : Arr({name});
   }
 };
 
@@ -95,11 +90,10 @@ Value DrawServices(Draw& draw) {
   return DrawQuotaTrial(draw, DrawCountedService, quota, edit);
 }
 
-// The classes do not exist, and the selector matches no volume, so the claims stay pending.
+// The classes do not exist, and the selector matches no volume, so the claims stay pending. Their status
+// belongs to the volume controller.
 Value DrawClaims(Draw& draw, int64_t release) {
   const bool has_attributes = draw.Flag("attributes") && release >= 34;
-  // The text does not say whether NotIn selects a claim that names both a listed class and another one.
-  const bool edits_status = draw.Flag("status") && has_attributes;
   const auto claim = [&](Draw& in) {
     Value spec = Yaml("{accessModes: [ReadWriteOnce], selector: {matchLabels: {trial: $T}}}")
                      .With({"resources", "requests", "storage"}, in.Pick("storage", {"1Mi", "2Mi", "1Gi"}));
@@ -113,20 +107,13 @@ Value DrawClaims(Draw& draw, int64_t release) {
       return DrawQuota(in, {"requests.storage", "persistentvolumeclaims", "count/persistentvolumeclaims",
                             gold + "requests.storage", gold + "persistentvolumeclaims"});
     }
-    const std::string op = in.Text("operator", {"In", edits_status ? "In" : "NotIn", "Exists", "DoesNotExist"});
+    const std::string op = in.Text("operator", {"In", "NotIn", "Exists", "DoesNotExist"});
     Value requirement = Obj({{"scopeName", "VolumeAttributesClass"}, {"operator", op}});
     if (op.ends_with("In")) requirement = requirement.With("values", in.Subset("values", {"$T-fast", "$T-slow"}, 1));
     return DrawQuota(in, {"requests.storage", "persistentvolumeclaims"},
                      Value().With({"scopeSelector", "matchExpressions"}, Arr({requirement})));
   };
-  const auto edit = [&](Draw& in) {
-    if (!edits_status) return DrawLabelEdit(in);
-    const Value status =
-        in.Pick("status", {Yaml("{currentVolumeAttributesClassName: $T-fast}"),
-                           Yaml("{modifyVolumeStatus: {status: Pending, targetVolumeAttributesClassName: $T-fast}}")});
-    return Obj({{"subresource", "status"}, {"patch", Obj({{"status", status}})}});
-  };
-  return DrawQuotaTrial(draw, claim, quota, edit);
+  return DrawQuotaTrial(draw, claim, quota, DrawLabelEdit);
 }
 
 Value DrawOthers(Draw& draw, const client::Resource& resource) {
