@@ -17,6 +17,7 @@
 #include "conformance/engine/fault_tally.h"
 #include "conformance/engine/job_order.h"
 #include "conformance/engine/job_results.h"
+#include "conformance/engine/missing_results.h"
 #include "conformance/engine/progress.h"
 #include "conformance/engine/quick_run.h"
 #include "conformance/engine/release_survey.h"
@@ -51,18 +52,6 @@ constexpr int kCheckpointSpacing = 30;
 int Complain(ExitCode code, const std::string& message) {
   std::fprintf(stderr, "kubeproof conform: %s\n", message.c_str());
   return code;
-}
-
-void AddOutages(BackendHost& host, RunRecord& run) {
-  if (host.Guest() == nullptr) return;
-  for (reports::TestResult& outage : host.Guest()->Outages(host.name())) {
-    run.behaviours.push_back({.id = outage.id,
-                              .level = "must",
-                              .given = "a cluster on which tests fail, or whose nodes are not ready",
-                              .when = "its components are checked one by one",
-                              .then = "this component does its work"});
-    run.results.push_back(std::move(outage));
-  }
 }
 
 // One run of the command, after its arguments made sense.
@@ -175,7 +164,8 @@ class ConformRun {
 
   // Completes a record of the results so far.
   RunRecord Judged(RunRecord run) const {
-    AddUnfinished(run);
+    if (!is_planned_) AddUnplanned(selection_, run);
+    AddUnfinished(plan_, ended_, run);
     for (BackendHost* host : started_hosts_) AddOutages(*host, run);
     std::ranges::stable_sort(run.results, {}, [](const reports::TestResult& r) {
       return std::tuple(std::string_view(r.id), std::string_view(r.test), std::string_view(r.backend), r.seed);
@@ -295,30 +285,6 @@ class ConformRun {
     }
     progress_.Finish();
     if (!left_out_late_.empty()) progress_.Say("also " + hosts_.front()->DescribeLeftOut(left_out_late_));
-  }
-
-  // One entry for each test, however many of its seeds are left.
-  void AddUnfinished(RunRecord& run) const {
-    const std::string unfinished = "the run ended before this test could finish";
-    if (!is_planned_) {
-      for (const std::string& id : selection_) {
-        for (const std::string& backend : run.backends) {
-          run.results.push_back({.id = id, .backend = backend, .seed = run.seed, .message = unfinished});
-        }
-      }
-    }
-    for (size_t i = 0; i < plan_.jobs.size(); ++i) {
-      const int ended = ended_.empty() ? 0 : ended_[i];
-      if (ended == plan_.seeds) continue;
-      reports::TestResult result =
-          conformance::ResultOf(plan_.At(i + static_cast<size_t>(ended) * plan_.jobs.size()).job);
-      const conformance::GuestRun* guest = plan_.jobs[i].host->Guest();
-      result.message = guest != nullptr && guest->WasBlocked(i) ? "not run, because the cluster is broken" : unfinished;
-      if (plan_.seeds > 1) {
-        result.message += " (" + std::to_string(plan_.seeds - ended) + " of " + std::to_string(plan_.seeds) + " seeds)";
-      }
-      run.results.push_back(std::move(result));
-    }
   }
 
   void RunJobsOf(BackendHost& host) {

@@ -1,0 +1,19 @@
+// The results of a run that come from no finished test.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "conformance/engine/conform_plan.h"
+
+namespace kp::cli {
+
+// For a run that has ended before it had a plan.
+void AddUnplanned(const std::vector<std::string>& ids, reports::RunRecord& run);
+// One result for each test, however many of its seeds are left. `ended` has the number of finished seeds of each job,
+// or is empty.
+void AddUnfinished(const Plan& plan, const std::vector<int>& ended, reports::RunRecord& run);
+// A failure for each broken component that the host has found.
+void AddOutages(BackendHost& host, reports::RunRecord& run);
+
+}  // namespace kp::cli
