@@ -28,19 +28,19 @@ using Arguments = std::vector<std::string>;
 // The other trials and the examination of their suspicions get the rest of --duration.
 constexpr int kPartsOfDuration = 4;
 // The faults of the hunt's rounds that an experiment can inject. They take turns with those of `conform --faults`.
-constexpr const char* kFaultsOfClients[] = {"stale-reads", "conflict", "lost-answer"};
+// The fault `conflict` is left out: it also rejects writes that have no precondition, which the models do not expect.
+constexpr const char* kFaultsOfClients[] = {"stale-reads", "lost-answer"};
 
 std::string ExperimentWith(const std::string& fault) {
   const auto hitting = [&fault](const std::string& target) {
     return "  - {fault: " + fault + ", target: " + target + (fault == "stale-reads" ? "" : ", probability: 0.5") +
            ", for: 6s}\n";
   };
-  // The scheduler need not repeat a write of a pod's status after a conflict, so the pod would stay undecided.
   return "apiVersion: chaos.kubeproof/v1\nkind: Experiment\nmetadata: {name: " + fault +
          "}\nspec:\n"
          "  steadyState: [{name: the API server responds, object: {apiVersion: v1, kind: Namespace, name: default}}]\n"
          "  faults:\n" +
-         hitting("controller-manager") + (fault == "conflict" ? "" : hitting("scheduler"));
+         hitting("controller-manager") + hitting("scheduler");
 }
 
 Result<reports::RunRecord> RunConformInto(const std::string& directory, const Arguments& arguments) {
