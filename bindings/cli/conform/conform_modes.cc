@@ -12,7 +12,7 @@ void AddStoreModes(const ClusterShape& shape, Modes& modes) {
   const bool is_running = shape.etcd.given();
   modes.push_back(
       {.name = is_running ? "with --etcd-endpoints" : "with --etcd",
-       .ignores = {"nodes", "emulated-version", "ip-family", "tls", "log-level"},
+       .ignores = {"nodes", "emulated-version", "ip-family", "tls", "log-level", "strict"},
        .refuses = {"experiment", "etcd-servers", "apiservers", "real-containers", "image", "docker-config"}});
   modes.back().ignores.emplace_back(is_running ? "members" : "allow-disruptive");
 }
@@ -48,25 +48,28 @@ void AddBackendModes(const ConformOptions& options, Modes& modes) {
 
 void AddActionModes(const ConformOptions& options, Modes& modes) {
   if (options.list) {
-    modes.push_back(
-        {.name = "with --list", .ignores = {"out", "baseline", "dry-run", "check-determinism", "transcripts"}});
+    modes.push_back({.name = "with --list",
+                     .ignores = {"out", "baseline", "dry-run", "check-determinism", "transcripts", "for", "strict"}});
   } else if (options.dry_run) {
-    modes.push_back({.name = "with --dry-run", .ignores = {"out", "baseline", "check-determinism", "transcripts"}});
+    modes.push_back({.name = "with --dry-run",
+                     .ignores = {"out", "baseline", "check-determinism", "transcripts", "for", "strict"}});
   } else if (options.transcripts) {
-    modes.push_back({.name = "with --transcripts",
-                     .ignores = {"out", "timeout", "expected-failures", "extra-expected-failures", "messages"},
-                     .refuses = {"check-determinism", "baseline"}});
+    modes.push_back(
+        {.name = "with --transcripts",
+         .ignores = {"out", "timeout", "expected-failures", "extra-expected-failures", "messages", "strict"},
+         .refuses = {"check-determinism", "baseline", "for"}});
   } else if (options.check_determinism) {
     modes.push_back({.name = "with --check-determinism",
-                     .ignores = {"expected-failures", "extra-expected-failures", "messages"},
-                     .refuses = {"baseline"}});
+                     .ignores = {"expected-failures", "extra-expected-failures", "messages", "strict"},
+                     .refuses = {"baseline", "for"}});
   }
   // A failure that depends on the timing of a fault is what such a run looks for.
   const bool is_disturbed = options.shape.faults || !options.shape.experiment.empty() || options.shape.upgrade_to != 0;
   if (is_disturbed) modes.push_back({.name = "with --faults, --experiment or --upgrade-to", .refuses = {"retries"}});
   if (options.shape.quick) {
-    modes.push_back(
-        {.name = "with --quick", .ignores = {"slow", "allow-disruptive"}, .refuses = {"id", "rerun-failed", "worlds"}});
+    modes.push_back({.name = "with --quick",
+                     .ignores = {"slow", "allow-disruptive", "strict"},
+                     .refuses = {"id", "rerun-failed", "worlds", "for"}});
   }
   if (!options.worlds.empty())
     modes.push_back({.name = "with --worlds", .ignores = {"seed", "seeds"}, .refuses = {"for"}});

@@ -18,6 +18,7 @@ constexpr std::string_view kOnlyForSpreading[] = {"--on",         "--parallel", 
 // These flags select another mode, name local files, or need more than the simulator.
 constexpr std::string_view kNotInPods[] = {"--baseline",
                                            "--check-determinism",
+                                           "--for",
                                            "--clean-up",
                                            "--compare-with",
                                            "--dry-run",

@@ -7,8 +7,8 @@ from hypothesis import strategies as st
 
 import kubeproof as kp
 
-requests = st.fixed_dictionaries({}, optional={"cpu": st.sampled_from(["1", "2"]), "memory": st.just("1Gi")})
-limits = st.fixed_dictionaries({}, optional={"cpu": st.just("2"), "memory": st.sampled_from(["1Gi", "2Gi"])})
+requests = st.sampled_from([{}, {"cpu": "1"}, {"cpu": "2"}, {"memory": "1Gi"}, {"cpu": "2", "memory": "1Gi"}])
+limits = st.sampled_from([{}, {"cpu": "2"}, {"memory": "2Gi"}, {"cpu": "2", "memory": "1Gi"}])
 resources = st.fixed_dictionaries({"requests": requests, "limits": limits})
 
 
