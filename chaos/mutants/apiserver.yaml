@@ -299,7 +299,7 @@
   insert: return {};
 - name: apiserver-late-finalizers
   breaks: finalizers can be added to an object that is being deleted
-  by: [api/delete/goes-on-once-begun]
+  by: [api/delete/goes-on-once-begun, properties/gc/finalizers]
   in: reference/apiserver/rest/metadata_rules.cc
   function: CheckMetadataUpdate
   insert: return {};
@@ -577,7 +577,7 @@
   insert: return {};
 - name: deletion-lengthens-the-grace-period
   breaks: a second deletion can ask for a longer grace period
-  by: [pods/deletion/a-later-one-can-only-shorten]
+  by: [pods/deletion/a-later-one-can-only-shorten, properties/gc/finalizers]
   changes:
     - in: reference/apiserver/rest/object_delete.cc
       replace: '*options.grace_seconds < left'

@@ -159,7 +159,7 @@
   insert: 'return false;'
 - name: custom-rules-always-need-an-old-value
   breaks: optionalOldSelf has no effect on new objects
-  by: [api/custom/rules-can-ask-for-a-missing-old-value]
+  by: [api/custom/rules-can-ask-for-a-missing-old-value, properties/api/validation-rules]
   in: reference/custom/rule_check.cc
   replace: 'subject.old == nullptr && !is_optional'
   with: 'subject.old == nullptr'

@@ -1,6 +1,6 @@
 - name: service-ranges-add-nothing
   breaks: Services get no addresses of ServiceCIDRs that were added
-  by: [services/address/ranges-can-be-added]
+  by: [services/address/ranges-can-be-added, properties/network/service-ranges]
   in: reference/apiserver/addresses/service_ranges.cc
   function: std::vector<api::Cidr> ServiceRanges
   insert: return {};

@@ -4,8 +4,8 @@
   level: must
   source: ["https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors"]
   given: objects with any labels
-  when: they are listed with any selector of equality-based and set-based requirements
-  then: the list contains exactly the objects that meet all requirements
+  when: they are listed and watched with any selector of equality-based and set-based requirements
+  then: the result contains exactly the objects that meet all requirements
   runs_on: [sim, process, remote]
 
 - id: properties/api/server-side-apply
@@ -22,6 +22,15 @@
   given: a CRD with a generated structural schema
   when: custom resources with any values are created
   then: they are pruned and defaulted as the schema says, and accepted exactly if they then satisfy it
+  runs_on: [sim, process, remote]
+
+- id: properties/api/validation-rules
+  level: must
+  source: ["https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules"]
+  since: "1.30"
+  given: a CRD with CEL rules for values of each type, in fields, maps, lists and embedded resources
+  when: custom resources are created and updated
+  then: they are accepted exactly if the rules that apply are true, and errors have the reason, path and message of their rule
   runs_on: [sim, process, remote]
 
 - id: properties/api/validation-ratcheting

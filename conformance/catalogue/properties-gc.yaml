@@ -8,3 +8,12 @@
   when: objects are deleted with any propagation policy, and finalizers and owner references are edited
   then: each state follows the rules of its policy, and all garbage is collected
   runs_on: [sim, process, remote]
+
+- id: properties/gc/finalizers
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/",
+           "https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/delete-options/"]
+  given: a ConfigMap or a pod with any finalizers
+  when: it is deleted repeatedly with any grace periods and preconditions, and its metadata is edited
+  then: it stays while it has finalizers, gains none, and its deletionTimestamp ends the grace period and is never postponed
+  runs_on: [sim, process, remote]

@@ -21,6 +21,17 @@
     and released
   runs_on: [sim, process, remote]
 
+- id: properties/network/service-ranges
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/services-networking/cluster-ip-allocation/",
+           "https://kubernetes.io/docs/tasks/network/extend-service-ip-ranges/"]
+  since: "1.33"
+  given: the default ranges of cluster IPs and node ports, and further ServiceCIDRs
+  when: Services request and release the values at the edges of each range
+  then: exactly the unused values inside a range are granted
+  needs: [alone]  # other tests' Services may get addresses of the ranges
+  runs_on: [sim, process]
+
 - id: properties/network/policies
   level: must
   source: ["https://kubernetes.io/docs/concepts/services-networking/network-policies/"]

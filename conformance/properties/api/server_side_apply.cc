@@ -1,4 +1,5 @@
-// Applies and updates of one object by several managers. The custom kind has the same fields as a PodTemplate.
+// Applies and updates of one object by several managers. The custom kind has the fields of a PodTemplate, and also a
+// spec and a status subresource.
 #include <algorithm>
 
 #include "conformance/behaviours/api/custom.h"
@@ -13,7 +14,8 @@ constexpr Rule kConflict{"An apply without force is rejected exactly if it chang
                          "reference/using-api/server-side-apply/#conflicts"};
 constexpr Rule kMerge{
     "A write sets the fields that it names, and an atomic value is replaced as a whole. A field that an applier omits "
-    "is removed, or reset to its default, if this applier was its only manager. Other fields keep their values.",
+    "is removed, or reset to its default, if this applier was its only manager. Other fields keep their values. Only "
+    "the status subresource changes the status, and it changes nothing else.",
     "reference/using-api/server-side-apply/#merge-strategy"};
 constexpr Rule kOwnership{
     "An applier manages exactly the fields of its latest apply that nobody has changed since. A change moves a field "
@@ -28,6 +30,8 @@ constexpr Rule kClearing{
 constexpr Rule kTime{
     "The time of an entry is renewed when its manager adds, changes or removes a field, but not when it loses one.",
     "reference/kubernetes-api/common-definitions/object-meta/#System"};
+constexpr Rule kSubresource{"The entry of a manager names the subresource through which it has written.",
+                            "reference/kubernetes-api/common-definitions/object-meta/#System"};
 
 constexpr char kLongAgo[] = "2020-01-01T00:00:00Z";
 constexpr char kApplySchema[] = R"(
@@ -99,6 +103,7 @@ constexpr char kManagedFields[] = R"(
     map: {'f:template f:spec f:map f:a': [0, 1], 'f:template f:spec f:map f:b': [0, 1]}
     set: {'f:template f:spec f:set v:0': [true], 'f:template f:spec f:set v:1': [true]}
     free: {'f:template f:spec f:free f:a': [1, x], 'f:template f:spec f:free f:b': [[1], [{d: 1}], []]}
+    status: {'f:status f:a': [0, 1], 'f:status f:b': [0, 1], 'f:spec f:a': [0, 1]}
 )";
 
 bool IsDefaulted(std::string_view path) { return path.ends_with("f:dnsPolicy"); }
@@ -109,15 +114,22 @@ Value DrawApplyStep(Draw& draw, const Value& fields) {
   Value step = Obj({{"verb", draw.Pick("verb", {"apply", "force", "apply", "force", "apply", "put", "patch"})}});
   const bool applies = step["verb"] == Value("apply") || step["verb"] == Value("force");
   step = step.With("manager", applies ? draw.Pick("applier", {"a", "b", "c", "a"}) : draw.Pick("updater", {"u", "v"}));
+  const bool of_status = fields.Has("f:status f:a") && draw.Flag("of-status");
+  if (of_status) {
+    step = step.With("subresource", "status");
+    step = step.With("manager", applies ? draw.Pick("status-applier", {"s", "t"}) : Value("w"));
+  }
   for (const api::Member& field : fields.members()) {
     const std::string path(field.key.text());
+    if (of_status && !path.starts_with("f:status") && !path.starts_with("f:spec")) continue;
     // Without its reference, a variable would be invalid.
     if (!applies && (IsReference(path) || draw.Flag(path + " kept"))) continue;
     std::vector<Value> values(field.value.items().begin(), field.value.items().end());
     if (applies || !IsDefaulted(path)) values.insert(values.begin(), applies ? values.size() : 1, nullptr);
     step = step.With({"fields", path}, draw.Pick(path, values));
   }
-  if (!applies) draw.Set(step, "managedFields", {"backdated", "backdated", "absent"});
+  if (!applies && of_status) step = step.With("managedFields", "absent");
+  if (!applies && !of_status) draw.Set(step, "managedFields", {"backdated", "backdated", "absent"});
   if (applies && draw.Flag("misused", 20)) draw.Set(step, "misuse", {"no manager", "managedFields"});
   return step.With("dryRun", draw.Flag("dryRun", 8));
 }
@@ -212,7 +224,7 @@ class AppliedObject {
 
  private:
   Context::ApiResult Apply(const Value& object, const client::WriteOptions& options) {
-    return t_.Patch(resource_, NameOf(object), client::PatchType::kApply, object, "", options);
+    return t_.Patch(resource_, NameOf(object), client::PatchType::kApply, object, Subresource(), options);
   }
 
   Context::ApiResult Send() {
@@ -225,21 +237,23 @@ class AppliedObject {
     for (size_t i = 0; i < entries.size(); ++i) entries = entries.WithItem(i, entries[i].With("time", kLongAgo));
     const Value choices = Yaml("{empty: [], cleared: [{}]}").With("backdated", entries);
     sent_ = WithField(sent_, "f:metadata f:managedFields", choices[step_["managedFields"].str()]);
-    if (step_["verb"] == Value("put")) return t_.Update(resource_, sent_, "", options);
-    const auto replace = [&](const std::string& key) {
-      return Obj({{"op", "replace"}, {"path", "/" + key}, {"value", sent_[key]}});
-    };
-    return t_.Patch(resource_, NameOf(sent_), client::PatchType::kJson, Arr({replace("metadata"), replace("template")}),
-                    "", options);
+    if (step_["verb"] == Value("put")) return t_.Update(resource_, sent_, Subresource(), options);
+    Value patch;
+    for (const std::string key : {"metadata", "template", "spec", "status"}) {
+      if (sent_.Has(key)) patch = patch.Append(Obj({{"op", "add"}, {"path", "/" + key}, {"value", sent_[key]}}));
+    }
+    return t_.Patch(resource_, NameOf(sent_), client::PatchType::kJson, patch, Subresource(), options);
   }
 
   std::string Manager() const { return step_["manager"].str(); }
+  std::string Subresource() const { return step_["subresource"].str(); }
+  bool IsIgnored(std::string_view path) const { return path.starts_with("f:status") != step_.Has("subresource"); }
   bool Resets() const { return step_["managedFields"] == Value("cleared") || step_["managedFields"] == Value("empty"); }
   Value Others(std::string_view path) const { return ManagersOf(live_, path).Without(Manager()); }
 
   bool TakesFromOthers() const {
     return std::ranges::any_of(fields_.members(), [&](const api::Member& field) {
-      const Value value = FieldAt(sent_, field.key.text());
+      const Value value = IsIgnored(field.key.text()) ? Value() : FieldAt(sent_, field.key.text());
       return !value.is_null() && value != FieldAt(live_, field.key.text()) && !Others(field.key.text()).empty();
     });
   }
@@ -268,11 +282,12 @@ class AppliedObject {
     const Value before = FieldAt(live_, path);
     const std::string_view parent = path.substr(0, path.rfind(' '));
     const bool is_cleared = step_["managedFields"] == Value("cleared");
-    Value value = FieldAt(sent_, path);
+    Value value = IsIgnored(path) ? before : FieldAt(sent_, path);
+    const bool applies = applies_ && !IsIgnored(path);
     Value managers = is_cleared || value != before ? Value::EmptyObject() : ManagersOf(live_, path);
-    if (!value.is_null() && (applies_ || value != before)) {
-      managers = managers.With(Manager(), applies_ ? "Apply" : "Update");
-    } else if (applies_ && (!fields_.Has(parent) || !FieldAt(after, parent).is_null())) {
+    if (!value.is_null() && (applies || value != before)) {
+      managers = managers.With(Manager(), applies ? "Apply" : "Update");
+    } else if (applies && (!fields_.Has(parent) || !FieldAt(after, parent).is_null())) {
       managers = Others(path);
       const bool is_dropped = managers.empty() && ManagersOf(live_, path).Has(Manager());
       value = !is_dropped ? before : HasManagedPart(path) ? FieldAt(after, path) : Value();
@@ -298,7 +313,7 @@ class AppliedObject {
       return ManagersOf(after, path).Has(Manager()) &&
              (FieldAt(after, path) != FieldAt(live_, path) || !ManagersOf(live_, path).Has(Manager()));
     });
-    for (const char* manager : {"a", "b", "c", "u", "v"}) {
+    for (const char* manager : {"a", "b", "c", "s", "t", "u", "v", "w"}) {
       const Value entry = ManagerEntry(after, manager);
       // The server may ignore an update that changes only times.
       std::vector<Value> old_times = {ManagerEntry(live_, manager)["time"]};
@@ -306,6 +321,8 @@ class AppliedObject {
       if (entry.is_null()) continue;
       const std::string what = "after the last write, the entry of the manager " + std::string(manager);
       t_.Equal(kOwnership, what, entry["fieldsV1"].empty() ? "empty" : "in use", "in use");
+      if (manager == Manager())
+        t_.Equal(kSubresource, "the subresource of " + Manager(), entry["subresource"], step_["subresource"]);
       if (manager != Manager())
         t_.OneOf(kTime, "the time in the entry of " + std::string(manager), entry["time"], old_times);
       if (manager != Manager() || !(has_set || (applies_ && has_changed))) continue;
@@ -333,8 +350,11 @@ class AppliedObject {
 BEHAVIOUR("properties/api/server-side-apply") {
   t.LeaveAlone(PodAspect::kScheduling);
   const Value schema = Obj({{"type", "object"}, {"properties", Obj({{"spec", Yaml(kApplySchema)}})}});
-  const Value version =
-      things::VersionWith("{type: object}").With({"schema", "openAPIV3Schema", "properties", "template"}, schema);
+  constexpr char kPair[] = "{type: object, properties: {a: {type: integer}, b: {type: integer}}}";
+  const Value version = things::VersionWith(kPair)
+                            .With({"schema", "openAPIV3Schema", "properties", "template"}, schema)
+                            .With({"schema", "openAPIV3Schema", "properties", "status"}, Yaml(kPair))
+                            .With({"subresources", "status"}, Value::EmptyObject());
   const things::OwnKind kind = things::Define(t, Arr({version}));
   const auto check = [&](Trial& trial, const Value& input) {
     AppliedObject object(trial, input["kind"] == Value("custom") ? kind.resource : client::kPodTemplates, input);

@@ -1,4 +1,5 @@
 // The connections from new client pods to three server pods in two namespaces, under generated NetworkPolicies.
+// Between two clients, a policy or the labels of a server or a namespace change.
 #include <algorithm>
 
 #include "conformance/behaviours/pods/pods.h"
@@ -16,10 +17,13 @@ constexpr Rule kReachable{
 constexpr Rule kPolicyTypes{"policyTypes defaults to Ingress, and also to Egress if the policy has egress rules.",
                             "concepts/services-networking/network-policies/#networkpolicy-resource"};
 constexpr int kLowPort = 8080;  // the servers listen on this port and on the next one
+constexpr char kTeamLabel[] = "kubeproof.test/team";
+constexpr const char* kServerLabels[] = {"{a: x}", "{a: z, b: x}", "{a: x, b: x}"};
 
 struct PolicyWorld {
   std::vector<Value> namespaces;
   std::vector<Value> servers;
+  Value teams = Value::EmptyObject();  // the label kTeamLabel of each namespace that has it
   // Other network plugins need not support endPort, nor apply an ipBlock to the addresses of pods.
   bool is_bundled = false;
 };
@@ -53,7 +57,8 @@ Value DrawPeer(Draw& draw) {
   }
   if (kind != "namespaces") peer = peer.With("podSelector", DrawPodSelector(draw));
   if (kind == "pods") return peer;
-  return peer.With("namespaceSelector", draw.Pick("namespaceSelector", {"all", "first", "second", "not first"}));
+  return peer.With("namespaceSelector",
+                   draw.Pick("namespaceSelector", {"all", "first", "second", "not first", "team", "team"}));
 }
 
 Value DrawPolicyPort(Draw& draw) {
@@ -76,15 +81,42 @@ Value DrawNetworkPolicy(Draw& draw) {
   return Obj({{"namespace", draw.Pick("namespace", {0, 0, 1})}, {"spec", spec}});
 }
 
+// It has one rule with one peer, so that a change of labels is likely to decide a connection.
+Value DrawNarrowPolicy(Draw& draw) {
+  const bool is_egress = draw.Flag("egress");
+  const Value rule = Obj({{is_egress ? "to" : "from", Arr({DrawPeer(draw)})}});
+  const Value spec = Obj({{"podSelector", Value::EmptyObject()},
+                          {"policyTypes", Arr({is_egress ? "Egress" : "Ingress"})},
+                          {is_egress ? "egress" : "ingress", Arr({rule})}});
+  return Obj({{"namespace", 0}, {"spec", spec}});
+}
+
+Value DrawPodLabels(Draw& draw) {
+  Value labels = Value::EmptyObject();
+  draw.Set(labels, "a", {"x", "z", nullptr});
+  draw.Set(labels, "b", {nullptr, "x"});
+  return labels;
+}
+
+Value DrawPolicyChange(Draw& draw) {
+  const std::string what = draw.Text("do", {"relabel", "relabel", "relabel", "team", "edit", "delete"});
+  const Value change = Obj({{"do", what}, {"number", draw.Between("number", 0, 1)}});
+  if (what == "relabel")
+    return change.With("labels", Arr({draw.One("0", DrawPodLabels), draw.One("1", DrawPodLabels)}));
+  return what == "edit" ? change.With("spec", DrawNetworkPolicy(draw)["spec"]) : change;
+}
+
 Value DrawPolicies(Draw& draw) {
   const auto client = [](Draw& inner) {
-    Value labels = Value::EmptyObject();
-    inner.Set(labels, "a", {"x", "z", nullptr});
-    inner.Set(labels, "b", {nullptr, "x"});
-    return Obj({{"namespace", inner.Pick("namespace", {0, 0, 1})}, {"labels", labels}});
+    return Obj({{"namespace", inner.Pick("namespace", {0, 0, 1})},
+                {"labels", DrawPodLabels(inner)},
+                {"first-labels", inner.Maybe("first-labels", DrawPodLabels)},
+                {"before", inner.One("before", DrawPolicyChange)}});
   };
-  return Obj(
-      {{"policies", draw.List("policies", 1, 3, DrawNetworkPolicy)}, {"clients", draw.List("clients", 1, 3, client)}});
+  return Obj({{"team", draw.Subset("team", {0, 1})},
+              {"policies", draw.Flag("is-narrow", 3) ? Arr({draw.One("narrow", DrawNarrowPolicy)})
+                                                     : draw.List("policies", 1, 3, DrawNetworkPolicy)},
+              {"clients", draw.List("clients", 1, 3, client)}});
 }
 
 std::string BlockOf(const Value& drawn, const PolicyWorld& world) {
@@ -106,6 +138,7 @@ Value PeerObject(Value peer, const PolicyWorld& world) {
   const Value& name = world.namespaces[which == "second" ? 1 : 0];
   const Value other = Obj({{"key", "kubernetes.io/metadata.name"}, {"operator", "NotIn"}, {"values", Arr({name})}});
   if (which == "not first") return peer.With("namespaceSelector", Obj({{"matchExpressions", Arr({other})}}));
+  if (which == "team") return peer.With("namespaceSelector", Value().With({"matchLabels", kTeamLabel}, name));
   if (which == "all") return peer.With("namespaceSelector", Value::EmptyObject());
   return peer.With("namespaceSelector", Value().With({"matchLabels", "kubernetes.io/metadata.name"}, name));
 }
@@ -129,8 +162,8 @@ Permission ByPeer(const Value& peer, const Value& policy, const Value& pod, cons
     return world.is_bundled ? kAllowed : kUnspecified;
   }
   const Value& ns = pod["metadata"]["namespace"];
-  const bool is_in_scope = peer.Has("namespaceSelector") ? AreSelectedLabels(Obj({{"kubernetes.io/metadata.name", ns}}),
-                                                                             peer["namespaceSelector"])
+  const Value labels = Obj({{"kubernetes.io/metadata.name", ns}, {kTeamLabel, world.teams[ns.AsString()]}});
+  const bool is_in_scope = peer.Has("namespaceSelector") ? AreSelectedLabels(labels, peer["namespaceSelector"])
                                                          : ns == policy["metadata"]["namespace"];
   return AllowedIf(is_in_scope && AreSelectedLabels(pod["metadata"]["labels"], peer["podSelector"]));
 }
@@ -172,6 +205,11 @@ Permission ByEnd(const std::vector<Value>& policies, const std::string& type, co
   return best.value_or(kAllowed);
 }
 
+Value RelabelPod(Context& t, const std::string& name, const Value& labels) {
+  const Value patch = Obj({{"a", labels["a"]}, {"b", labels["b"]}});
+  return t.MustPatch(client::kPods, name, client::PatchType::kMerge, Obj({{"metadata", Obj({{"labels", patch}})}}));
+}
+
 // Runs a pod with a container for each connection, and returns it when these have ended.
 Value RunClient(Context& t, const Value& client, const std::vector<Connection>& connections, const PolicyWorld& world) {
   Value containers;
@@ -183,9 +221,17 @@ Value RunClient(Context& t, const Value& client, const std::vector<Connection>& 
                   {"tell", "repeat", world.is_bundled ? "1" : "20", each.protocol == "TCP" ? kGet : kSend, target}));
   }
   const client::ObjectRef ref{client::kPods, client["metadata"]["namespace"].str(), t.UniqueName("client"), ""};
-  const Value pod =
-      WithPolicy(Pod(ref.name, client["metadata"]["labels"]), "Never").With({"spec", "containers"}, containers);
-  t.Must(t.CreateAt({ref.resource, ref.ns, "", ""}, pod), "create a client");
+  // Only in the simulator is a pause certain to outlast a change of the labels.
+  const bool changes = !client["metadata"]["first-labels"].is_null() && ref.ns == t.ns() &&
+                       t.cluster().backend() == fixtures::Backend::kSim;
+  Value pod = WithPolicy(Pod(ref.name, client["metadata"][changes ? "first-labels" : "labels"]), "Never");
+  if (changes) pod = pod.With({"spec", "initContainers"}, Arr({Container("pause", {"sleep", "2"})}));
+  t.Must(t.CreateAt({ref.resource, ref.ns, "", ""}, pod.With({"spec", "containers"}, containers)), "create a client");
+  if (changes) {
+    t.EventuallyObject(client::kPods, ref.name, "it has an address",
+                       [](const Value& now) { return now["status"].Has("podIP"); });
+    RelabelPod(t, ref.name, client["metadata"]["labels"]);
+  }
   Value ended;
   t.Eventually("the client has tried all connections", [&] {
     ended = t.Must(t.GetAt(ref), "get a client");
@@ -228,7 +274,49 @@ void CheckClient(Trial& t, const std::vector<Value>& policies, const Value& clie
   t.Becomes(kReachable, "the wrong result of a client in " + client["metadata"]["namespace"].str(), read, "none");
 }
 
-void CheckPolicies(Trial& t, const Value& input, const PolicyWorld& world) {
+// Only the first two servers are in the namespace of the trial.
+void RelabelServer(Trial& t, size_t number, const Value& labels, PolicyWorld& world) {
+  world.servers[number] = RelabelPod(t, NameOf(world.servers[number]), labels);
+}
+
+// The value of the label is the name of the first namespace, which no other test has.
+void SetTeam(Trial& t, size_t number, bool is_member, PolicyWorld& world) {
+  const std::string name = world.namespaces[number].str();
+  const Value team = is_member ? world.namespaces[0] : Value();
+  t.MustPatch(client::kNamespaces, name, client::PatchType::kMerge,
+              Obj({{"metadata", Obj({{"labels", Obj({{kTeamLabel, team}})}})}}));
+  world.teams = world.teams.With(name, team);
+}
+
+Value WithPolicyTypes(const Value& spec) {
+  if (spec.Has("policyTypes")) return spec;
+  return spec.With("policyTypes", spec["egress"].empty() ? Arr({"Ingress"}) : Arr({"Ingress", "Egress"}));
+}
+
+void ChangePolicyWorld(Trial& t, const Value& change, std::vector<Value>& policies, PolicyWorld& world) {
+  const std::string what = change["do"].str();
+  const auto number = static_cast<size_t>(change["number"].AsInt());
+  for (size_t i = 0; i < change["labels"].size(); ++i) RelabelServer(t, i, change["labels"][i], world);
+  if (what == "team") SetTeam(t, number, world.teams[world.namespaces[number].AsString()].is_null(), world);
+  if (policies.empty()) return;
+  const auto policy = policies.begin() + static_cast<ptrdiff_t>(number % policies.size());
+  const std::string ns = (*policy)["metadata"]["namespace"].str();
+  if (what == "delete") {
+    t.Must(t.DeleteAt({client::kNetworkPolicies, ns, NameOf(*policy), ""}), "delete a policy");
+    policies.erase(policy);
+  } else if (what == "edit" && ns == t.ns()) {
+    const Value spec = WithPolicyTypes(PolicySpec(change["spec"], world));
+    t.MustPatch(client::kNetworkPolicies, NameOf(*policy), client::PatchType::kJson,
+                Arr({Obj({{"op", "replace"}, {"path", "/spec"}, {"value", spec}})}));
+    *policy = policy->With("spec", spec);
+  }
+}
+
+void CheckPolicies(Trial& t, const Value& input, PolicyWorld world) {
+  for (size_t i = 0; i < 2; ++i) {
+    RelabelServer(t, i, Yaml(kServerLabels[i]), world);
+    SetTeam(t, i, std::ranges::count(input["team"].items(), Value(i)) > 0, world);
+  }
   const auto namespace_of = [&](const Value& drawn) {
     return world.namespaces[static_cast<size_t>(drawn["namespace"].AsInt())];
   };
@@ -238,12 +326,13 @@ void CheckPolicies(Trial& t, const Value& input, const PolicyWorld& world) {
     const Value policy = Named(t.Name(std::to_string(policies.size()))).With("spec", spec);
     const Value made =
         t.Must(t.CreateAt({client::kNetworkPolicies, namespace_of(drawn).str(), "", ""}, policy), "create a policy");
-    const Value by_default = spec["egress"].empty() ? Arr({"Ingress"}) : Arr({"Ingress", "Egress"});
-    const Value types = spec.Has("policyTypes") ? spec["policyTypes"] : by_default;
+    const Value types = WithPolicyTypes(spec)["policyTypes"];
     t.Equal(kPolicyTypes, "policyTypes of " + NameOf(made), made["spec"]["policyTypes"], types);
     policies.push_back(made.With("spec", spec.With("policyTypes", types)));
   }
-  for (const Value& drawn : input["clients"].items()) {
+  for (size_t i = 0; i < input["clients"].size(); ++i) {
+    const Value& drawn = input["clients"][i];
+    if (i > 0) ChangePolicyWorld(t, drawn["before"], policies, world);
     CheckClient(t, policies, Obj({{"metadata", drawn.With("namespace", namespace_of(drawn))}}), world);
   }
 }
@@ -267,9 +356,9 @@ BEHAVIOUR("properties/network/policies") {
   Context second(t, t.cluster(), t.random().Next());
   second.UseOwnNamespace();
   world.namespaces.emplace_back(second.ns());
-  t.MustCreate(client::kPods, PolicyServer("server-0", Yaml("{a: x}"), kLowPort));
-  t.MustCreate(client::kPods, PolicyServer("server-1", Yaml("{a: z, b: x}"), kLowPort + 1));
-  second.MustCreate(client::kPods, PolicyServer("server-2", Yaml("{a: x, b: x}"), kLowPort + 1));
+  t.MustCreate(client::kPods, PolicyServer("server-0", Yaml(kServerLabels[0]), kLowPort));
+  t.MustCreate(client::kPods, PolicyServer("server-1", Yaml(kServerLabels[1]), kLowPort + 1));
+  second.MustCreate(client::kPods, PolicyServer("server-2", Yaml(kServerLabels[2]), kLowPort + 1));
   for (int i = 0; i < 3; ++i) world.servers.push_back(AwaitReadyPod(i < 2 ? t : second, "server-" + std::to_string(i)));
   if (IsRemote(t)) {
     const Value client = Value().With({"metadata", "namespace"}, t.ns());

@@ -35,6 +35,7 @@ Value DrawServicePorts(Draw& draw, bool has_node_ports) {
     ++count;
     inner.Set(port, "protocol", {nullptr, "TCP", "UDP", "SCTP"});
     if (inner.Flag("has-targetPort", 4)) inner.Set(port, "targetPort", {8080, "web", 1, 65535, 65536});
+    if (inner.Flag("has-appProtocol", 8)) inner.Set(port, "appProtocol", {"http", "kubernetes.io/h2c", "no label"});
     if (inner.Flag("has-nodePort", has_node_ports ? 2 : 15)) {
       inner.Set(port, "nodePort", {"kept", "kept", "kept", "first", "free", "free", "taken", 65536});
     }
@@ -73,6 +74,7 @@ Value DrawServiceChange(Draw& draw, std::string& type) {
     change = change.With("sessionAffinityConfig",
                          seconds.is_null() ? seconds : Value().With({"clientIP", "timeoutSeconds"}, seconds));
   }
+  vary("publishNotReadyAddresses", 10, {true, nullptr});
   vary("internalTrafficPolicy", 8, {"Local", "Cluster", nullptr});
   vary("externalTrafficPolicy",
        is_balancer          ? 2
@@ -235,6 +237,7 @@ class ServiceTrial {
     }
     expect("type", "ClusterIP");
     expect("sessionAffinity", "None");
+    expect("publishNotReadyAddresses", Value());
     if (sent["sessionAffinity"] == Value("ClientIP"))
       expect("sessionAffinityConfig", Yaml("{clientIP: {timeoutSeconds: 10800}}"));
     if (Is(sent, "ExternalName")) expect("externalName", Value());

@@ -37,7 +37,9 @@ Value DrawOwner(Draw& draw) {
 }
 
 Value DrawBudgetAction(Draw& draw) {
-  return Obj({{"do", draw.Pick("do", {"ready", "ready", "unready", "Failed", "Succeeded", "delete", "edit", "evict"})},
+  return Obj({{"do", draw.Pick("do", {"ready", "ready", "unready", "Failed", "Succeeded", "delete", "edit", "evict",
+                                      "scale", "scale"})},
+              {"replicas", draw.Between("replicas", 0, 4)},
               {"number", draw.Between("number", 0, 5)},
               {"budget", draw.One("budget", DrawBudget)}});
 }
@@ -120,6 +122,7 @@ class BudgetTrial {
     const std::string what = action["do"].str();
     const Value pod = Choose(pods_, action["number"], IsActive);
     if (what == "evict") return EvictAll();
+    if (what == "scale") return Rescale(action["number"].AsInt(), action["replicas"].AsInt());
     if (what == "edit") {
       Value spec = action["budget"];
       for (const char* key : {"minAvailable", "maxUnavailable", "unhealthyPodEvictionPolicy"}) {
@@ -132,6 +135,29 @@ class BudgetTrial {
     } else {
       stage_.Report(pod, what);
     }
+  }
+
+  void Rescale(int64_t number, int64_t replicas) {
+    const std::string name = "owner" + std::to_string(number % std::ssize(owners_));
+    Value& owner = owners_[name];
+    const std::string kind = owner["kind"].str();
+    if (kind == "Pod") return;
+    // Nothing would show whether a StatefulSet with an unready pod is still going to remove one.
+    if (kind == "StatefulSet") replicas = std::max(replicas, owner["replicas"].AsInt() + 1);
+    owner = owner.With("replicas", replicas);
+    const client::Resource resource = kind == "ReplicaSet"    ? client::kReplicaSets
+                                      : kind == "Deployment"  ? client::kDeployments
+                                      : kind == "StatefulSet" ? client::kStatefulSets
+                                                              : client::kReplicationControllers;
+    const Value scaled = stage_.Edit(resource, Named(t_.Name(name)), Value().With({"spec", "replicas"}, replicas));
+    if (kind != "StatefulSet" || t_.cluster().backend() == fixtures::Backend::kSim) return;
+    // A StatefulSet may keep its pods, and the text does not say how soon a budget then follows its scale. Real
+    // controllers are therefore given a change of a pod.
+    t_.EventuallyObject(resource, NameOf(scaled), "its controller has seen the scale", [&](const Value& now) {
+      return now["status"]["observedGeneration"].AsInt() >= scaled["metadata"]["generation"].AsInt();
+    });
+    (void)t_.Patch(client::kPods, NameOf(scaled) + "-0", client::PatchType::kMerge,
+                   Value().With({"metadata", "annotations", "kubeproof.test/scale"}, std::to_string(replicas)));
   }
 
   // The sum of the scales of the controllers of a budget's pods; -1 if one of the pods has no controller.

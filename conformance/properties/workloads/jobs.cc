@@ -27,6 +27,13 @@ constexpr Rule kJobResult{
     "concepts/workloads/controllers/job/#terminal-job-conditions"};
 constexpr Rule kJobStatus{"The status counts the pods and lists the indexes. A result is never withdrawn.",
                           "reference/kubernetes-api/workload-resources/job-v1/#JobStatus"};
+constexpr Rule kJobTracking{
+    "A Job creates its pods with its tracking finalizer, and removes that when it has counted them. The finalizers of "
+    "others stay.",
+    "concepts/workloads/controllers/job/#job-tracking-with-finalizers"};
+constexpr Rule kJobLabels{"The pods of a Job have labels with its name and its UID, and it is their controller.",
+                          "concepts/workloads/controllers/job/#job-labels"};
+constexpr char kJobFinalizer[] = "batch.kubernetes.io/job-tracking";
 constexpr std::string_view kIndexKey = "batch.kubernetes.io/job-completion-index";
 constexpr const char* kResultConditions[] = {"FailureTarget", "SuccessCriteriaMet", "Failed", "Complete"};
 
@@ -58,6 +65,10 @@ std::string ActionOnFailure(const Value& spec, const Value& pod) {
 
 int64_t IndexOf(const Value& pod) {
   return ParseInt(pod["metadata"]["annotations"][kIndexKey].AsString()).value_or(-1);
+}
+
+bool ListsFinalizer(const Value& pod, const Value& finalizer) {
+  return std::ranges::count(pod["metadata"]["finalizers"].items(), finalizer) > 0;
 }
 
 class JobTrial {
@@ -213,6 +224,11 @@ class JobTrial {
   void OnPod(const Value& before, const Value& after) {
     Decide();
     if (before.is_null()) return OnCreation(after);
+    for (const Value& finalizer : before["metadata"]["finalizers"].items()) {
+      if (!finalizer.str().starts_with("kubeproof.test/")) continue;
+      t_.Equal(kJobTracking, "the finalizer " + finalizer.str() + " of " + NameOf(before),
+               ListsFinalizer(after, finalizer) ? "present" : "gone", "present");
+    }
     if (is_reported_) return;
     const bool is_deleted = IsDeletion(before, after) && !IsFinished(before);
     if (is_deleted && !stage_.IsDeletedByUser(before)) {
@@ -245,6 +261,10 @@ class JobTrial {
   void OnCreation(const Value& pod) {
     ++created_;
     t_.Saw("pod created");
+    t_.Equal(kJobTracking, "the presence of the tracking finalizer", ListsFinalizer(pod, kJobFinalizer), true);
+    t_.Equal(kJobLabels, "the Job's name in a label", LabelOf(pod, "batch.kubernetes.io/job-name"), NameOf(job_));
+    t_.Equal(kJobLabels, "the Job's UID in a label", LabelOf(pod, "batch.kubernetes.io/controller-uid"), UidOf(job_));
+    t_.Equal(kJobLabels, "the UID of a pod's controller", ControllerOf(pod)["uid"], UidOf(job_));
     const bool is_draining = !spec_.Has("completions") && succeeded_ > 0;
     const int64_t most = IsIndexed() && Wanted() > 0 ? spec_["parallelism"].AsInt() : is_draining ? 0 : Wanted();
     if (Count(pods_, IsActive) + Waiting() >= most) stage_.ExcuseSurplusPod();
@@ -360,6 +380,10 @@ class JobTrial {
     }
     const Value& uncounted = status["uncountedTerminatedPods"];
     t_.Equal(kJobStatus, "the number of uncounted pods", uncounted["failed"].size() + uncounted["succeeded"].size(), 0);
+    const auto is_kept = [](const Value& pod) {
+      return pod["status"]["phase"] == Value("Succeeded") && ListsFinalizer(pod, kJobFinalizer);
+    };
+    t_.Equal(kJobTracking, "the number of succeeded pods with the tracking finalizer", Count(pods_, is_kept), 0);
   }
 
   Trial& t_;
