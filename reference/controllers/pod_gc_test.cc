@@ -66,7 +66,7 @@ TEST_F(PodGcTest, APodOfANodeThatIsGoneFailsAndIsDeleted) {
                                {"reason", "DeletionByPodGC"},
                                {"message", "PodGC: node no longer exists"},
                                {"observedGeneration", 0},
-                               {"lastTransitionTime", "1970-01-01T00:00:00Z"}});
+                               {"lastTransitionTime", FormatRfc3339(now_)}});
   const Value status = Obj({{"phase", "Failed"}, {"conditions", Arr({condition})}});
   EXPECT_EQ(marks.writes[0].body, Obj({{"metadata", Obj({{"uid", "u"}})}, {"status", status}}));
   EXPECT_TRUE(marks.requeue_after.has_value());

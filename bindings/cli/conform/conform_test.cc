@@ -284,8 +284,8 @@ TEST(FaultTally, CountsTestsThatAFaultBit) {
   tally.Count(result);
   result.timeline.pop_back();
   tally.Count(result);
-  EXPECT_THAT(tally.Table(), HasSubstr("kill                          4 in 100%        1 in  50%"));
-  EXPECT_THAT(tally.Table(), HasSubstr("crashes                       2 in 100%"));
+  EXPECT_THAT(tally.Table(), HasSubstr("kill                            4 in 100%        1 in  50%"));
+  EXPECT_THAT(tally.Table(), HasSubstr("crashes                         2 in 100%"));
 }
 
 TEST(Mutants, NameTestsThatExist) {

@@ -13,13 +13,14 @@ namespace {
 using Signatures = std::vector<std::string>;
 
 // Applies the objects in turn, with increasing resource versions. An object's name is also its UID.
+// The hunt's watches begin after the version 1.
 Observation Seen(const std::vector<std::string>& objects) {
   Observation seen;
   for (const std::string& text : objects) {
     const api::Value object = *api::ParseYaml(text);
     seen.Apply({},
                object.With({"metadata", "uid"}, object["metadata"]["name"])
-                   .With({"metadata", "resourceVersion"}, std::to_string(seen.changes.size() + 1)),
+                   .With({"metadata", "resourceVersion"}, std::to_string(seen.changes.size() + 2)),
                false);
   }
   return seen;

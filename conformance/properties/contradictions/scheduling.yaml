@@ -117,7 +117,7 @@
 - name: host-ports-of-sidecars-are-ignored
   model: properties/scheduling/host-ports
   target: "1.29-1.33"
-  seen: ""
+  seen: "1.33.4"
   page: reference/scheduling/config/#scheduling-plugins
   documented: The scheduler checks that the ports of a pod are free on its node.
   observed: Two pods get the same node if one of them has their common host port in a sidecar container.

@@ -27,7 +27,6 @@ struct UsableRange {
   int64_t first = 0;
   int64_t last = 0;
   bool has_ports = false;
-  bool is_added = false;
 };
 
 Value DrawRangeSteps(Draw& draw) {
@@ -52,8 +51,6 @@ class RangeTrial {
     const Value value = range.has_ports ? Value(number) : Value(FormatIpv4(static_cast<uint32_t>(number)));
     const std::string key = api::ToJson(value);
     if (foreign_.contains(key)) return;
-    // The bundled cluster grants the broadcast address of an added range, which Kubernetes does not.
-    if (range.is_added && number == range.last + 1) return;
     if (step["do"] != Value("create") && holders_.contains(key)) Release(holders_[key], step["do"].str());
     Request(value, inwards >= 0 && !holders_.contains(key));
   }
@@ -131,8 +128,7 @@ BEHAVIOUR("properties/network/service-ranges") {
   std::vector<UsableRange> ranges = {{30000, 32767, true}};
   for (const Value& cidr : cidrs.items()) {
     const std::optional<Ipv4Range> range = ParseIpv4Range(cidr.AsString());
-    const bool is_added = std::ranges::count(kAddedRanges, cidr.str()) > 0;
-    if (range) ranges.push_back({range->first + 1, range->last() - 1, false, is_added});
+    if (range) ranges.push_back({range->first + 1, range->last() - 1, false});
   }
   std::set<std::string> foreign;
   const Value all = t.Must(t.ListAt({client::kServices, "", "", ""}, {}), "list all Services");

@@ -272,7 +272,10 @@ void ServiceAddresses::AssignIpElsewhere(const std::shared_ptr<Work>& work, cons
   if (asked.empty() && work->preview && !ranges.empty()) return SetIp(work, ranges.back().first.ToString());
   if (asked.empty()) return AssignIpWithin(work, is_ipv4 && range_ ? Without(*range_, ranges) : SpansOfIpv6(ranges));
   const Ip address = Ip::Parse(asked).value_or(Ip());
-  const auto has_it = [&](const Cidr& range) { return range.Contains(address) && address != range.first; };
+  const auto has_it = [&](const Cidr& range) {
+    const bool is_broadcast = is_ipv4 && address == range.last();
+    return range.Contains(address) && address != range.first && !is_broadcast;
+  };
   if (std::ranges::none_of(ranges, has_it)) {
     const Status outside(Code::kOutOfRange, kOutside);
     return Fail(work, outside, IpCause(asked, outside));
