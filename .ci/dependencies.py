@@ -100,7 +100,8 @@ ARROWS: dict[str, list[str]] = {
     "fixtures/user": ["fixtures", *REFERENCE],
     "fixtures/install": ["fixtures", "fixtures/user", *REFERENCE],
     "fixtures/options": ["fixtures", "fixtures/user", *REFERENCE],
-    "conformance": ["fixtures", "properties", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
+    "conformance": ["fixtures", "properties", "reports", BASE, "reference/api", "reference/runtime",
+                    "reference/client"],
     # It stands between a client and the API.
     "chaos/api": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/transport", "reference/client"],
     "chaos/hunt/operators": ["chaos/api", "fixtures", "fixtures/user", "properties", "reports", BASE, "reference/api",

@@ -27,7 +27,8 @@ ADVICE = "carry the fact as data, or name the text's source in a comment `text o
 CHECKED = ("bindings/", "chaos/", "conformance/", "fixtures/", "properties/", "reports/")
 SUFFIXES = (".cc", ".h", ".py", ".js")
 PYTHON_PACKAGE = "bindings/python/kubeproof/"  # all other Python files are tests and tools
-TESTS = re.compile(r"_(test|fuzz)\.cc$|/test_\w+\.h$|^(conformance/(behaviours|properties|histories)|fixtures/testing|properties/store)/")
+TESTS = re.compile(r"_(test|fuzz)\.cc$|/test_\w+\.h$"
+                   r"|^(conformance/(behaviours|properties|histories)|fixtures/testing|properties/store)/")
 
 MESSAGE = re.compile(r"(?:^|_)(?:message|problem|reason|summary|why|sentence|explanation|complaint|refutation|doubt"
                      r"|limit|failure|error|detail|title|advice)s?_?$")

@@ -143,7 +143,7 @@ Value Client::Watch(const client::ObjectRef& ref, const client::WatchOptions& op
       {{"events", Value::Array(std::move(listener.events))}, {"expired", listener.end && listener.end->IsExpired()}});
 }
 
-void Client::Invoke(std::string function, std::string key, Value input) {
+void Client::Invoke(std::string function, const std::string& key, Value input) {
   call_ = {.process = index_, .function = std::move(function), .key = key, .value = std::move(input)};
   call_.time = run_.Elapsed().count();
   run_.events_.push_back(call_);

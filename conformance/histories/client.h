@@ -53,7 +53,7 @@ class Client {
   void ConnectTo(size_t address);
 
   // An operation of the history begins with Invoke, and ends with one of the next three.
-  void Invoke(std::string function, std::string key, api::Value input);
+  void Invoke(std::string function, const std::string& key, api::Value input);
   void Succeed(api::Value output, const std::string& outcome);
   // For a refusal that the history is about. It has changed nothing.
   void Refused(const api::ApiStatus& error, const std::string& outcome);

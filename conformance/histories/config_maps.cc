@@ -50,7 +50,7 @@ Plan WithOneMoreClient(Plan plan) {
 
 ConfigMaps::ConfigMaps(Context& t, Plan plan, int names)
     : t_(t), workers_(plan.clients), run_(t, WithOneMoreClient(std::move(plan))) {
-  for (char name = 'a'; name < 'a' + names; ++name) names_.emplace_back(1, name);
+  for (int i = 0; i < names; ++i) names_.emplace_back(1, static_cast<char>('a' + i));
   const Value sample = ConfigMap("sample", kColours[0], "sample");
   const Value stored = run_.setup().MustCreate(client::kConfigMaps, sample);
   if (stored["data"] != sample["data"]) t.NotApplicable("admission changes the data of ConfigMaps");

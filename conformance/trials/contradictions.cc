@@ -11,7 +11,7 @@ namespace kp::conformance {
 std::vector<CatalogueFile> EmbeddedContradictions();
 
 const std::vector<Contradiction>& KnownContradictions() {
-  static const auto* const all = [] {
+  static const auto* const kAll = [] {
     auto* list = new std::vector<Contradiction>();
     for (const auto& [name, text] : EmbeddedContradictions()) {
       const Result<api::Value> file = api::ParseJson(text);
@@ -24,7 +24,7 @@ const std::vector<Contradiction>& KnownContradictions() {
     }
     return list;
   }();
-  return *all;
+  return *kAll;
 }
 
 const Contradiction& ContradictionNamed(std::string_view name) {

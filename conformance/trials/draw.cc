@@ -87,7 +87,7 @@ Value Draw::List(std::string_view name, size_t least, size_t most, Part item) {
 }
 
 Value Yaml(std::string_view text) {
-  static auto* const parsed = new std::map<std::string, Value, std::less<>>();
+  static auto* parsed = new std::map<std::string, Value, std::less<>>();
   if (const auto known = parsed->find(text); known != parsed->end()) return known->second;
   const Result<Value> value = api::ParseYaml(text);
   CHECK(value.ok()) << value.status().message() << " in " << text;

@@ -80,7 +80,7 @@ class FiberCluster::Fiber {
 
   // Runs the fiber until it waits or ends.
   void Resume() {
-    entering_ = this;
+    entering = this;
     void* frames = nullptr;
     SwapExceptionState(exceptions_);
     AnnounceSwitch(&frames, {memory_ + kGuardBytes, kStackBytes});
@@ -101,14 +101,14 @@ class FiberCluster::Fiber {
 
  private:
   static void Enter() {
-    Fiber& fiber = *entering_;
+    Fiber& fiber = *entering;
     fiber.scheduler_stack_ = FinishSwitch(nullptr);
     fiber.body_();
     fiber.has_ended_ = true;
     AnnounceSwitch(nullptr, fiber.scheduler_stack_);
   }
 
-  static inline Fiber* entering_ = nullptr;  // makecontext cannot pass a pointer
+  static inline Fiber* entering = nullptr;  // makecontext cannot pass a pointer
 
   std::function<void()> body_;
   char* memory_;

@@ -93,7 +93,7 @@ Value DrawPointer(Draw& draw, const Value& document) {
     if (depth > 0 && draw.Between("deeper " + name, 0, 11) < (here.is_array() || here.is_object() ? 3 : 11)) break;
     const auto index = static_cast<size_t>(draw.Between("child " + name, 0, 11));
     const std::string key(here.members().empty() ? "" : here.members()[index % here.size()].key.text());
-    if (here.size() > 0 && index < 9) {
+    if ((!here.items().empty() || !here.members().empty()) && index < 9) {
       pointer += "/" + (key.empty()   ? std::to_string(index % here.size())
                         : key == "/"  ? "~1"
                         : key == "~1" ? "~01"

@@ -29,7 +29,8 @@ Value DrawEdit(Draw& draw, const Value& schema, const Value& old) {
   const auto fresh = [&](std::string_view name, const Value& of) {
     return draw.One(name, [&](Draw& inner) { return schemas::DrawValue(inner, of); });
   };
-  if (old.size() == 0 || !schema.Has("type")) return way < 3 ? old : fresh("new", schema);
+  if ((old.items().empty() && old.members().empty()) || !schema.Has("type"))
+    return way < 3 ? old : fresh("new", schema);
   const auto edit = [&](const std::string& name, const Value& of, const Value& part) {
     return draw.One(name, [&](Draw& inner) { return DrawEdit(inner, of, part); });
   };

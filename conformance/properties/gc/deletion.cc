@@ -135,9 +135,9 @@ class OwnerGraph {
 
   void Finish() {
     Settle();
-    for (auto made = created_.rbegin(); made != created_.rend(); ++made) {
-      if (live_.contains(UidOf(*made)) && IsTerminating(live_[UidOf(*made)])) Release(UidOf(*made));
-    }
+    std::for_each(created_.rbegin(), created_.rend(), [&](const Value& made) {
+      if (live_.contains(UidOf(made)) && IsTerminating(live_[UidOf(made)])) Release(UidOf(made));
+    });
     AwaitCollector();
   }
 

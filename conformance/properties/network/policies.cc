@@ -363,7 +363,9 @@ BEHAVIOUR("properties/network/policies") {
   if (IsRemote(t)) {
     const Value client = Value().With({"metadata", "namespace"}, t.ns());
     const auto reaches = [&] { return WasAnswered(RunClient(t, client, {{2, kLowPort, "TCP"}}, world), 0); };
-    if (!reaches() && !reaches()) t.NotApplicable("the cluster isolates namespaces from each other without a policy");
+    bool is_reachable = reaches();
+    if (!is_reachable) is_reachable = reaches();  // the network of a new pod may not be ready yet
+    if (!is_reachable) t.NotApplicable("the cluster isolates namespaces from each other without a policy");
   }
   CheckModel(t, {.generate = DrawPolicies,
                  .check = [&](Trial& trial, const Value& input) { CheckPolicies(trial, input, world); },

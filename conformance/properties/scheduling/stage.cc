@@ -204,10 +204,10 @@ void Stage::Sync() {
 Value Stage::Latest(const std::string& name) {
   if (watch_->ended()) t_.Inconclusive("the watch of the pods has ended");
   const std::vector<WatchRecord>& events = watch_->events();
-  for (auto event = events.rbegin(); event != events.rend(); ++event) {
-    if (event->object["metadata"]["name"].AsString() == name) return event->object;
-  }
-  return {};
+  const auto last = std::find_if(events.rbegin(), events.rend(), [&](const WatchRecord& event) {
+    return event.object["metadata"]["name"].AsString() == name;
+  });
+  return last == events.rend() ? Value() : last->object;
 }
 
 std::string Stage::AwaitAnswer(const std::string& name) {

@@ -164,7 +164,7 @@ class BindingTrial {
     for (const Value& drawn : all.items()) {
       claims.push_back(ClaimObject(t_, t_.Name("c" + std::to_string(claims.size())), drawn));
     }
-    std::ranges::stable_partition(claims, [&](const Value& claim) {
+    std::stable_partition(claims.begin(), claims.end(), [&](const Value& claim) {
       const Value placed = claim.With({"metadata", "namespace"}, t_.ns());
       return std::ranges::none_of(volumes_, [&](const auto& each) { return Mismatch(placed, each.second[0]).empty(); });
     });

@@ -182,10 +182,11 @@ class JobTrial {
       for (Indexes* each : {&completed_, &failed_indexes_}) each->erase(each->lower_bound(number), each->end());
       retries_.erase(retries_.lower_bound(number), retries_.end());
       was_resized_ = true;
-    } else if (number < spec_["parallelism"].AsInt() && std::min(Count(pods_, IsActive), Wanted()) <= number) {
-      return;  // A Job has no observedGeneration, so nothing would show that the controller has seen this limit.
-    } else if (!spec_.Has("completions") && succeeded_ > 0) {
-      return;  // The text does not say whether the remaining pods of a work queue are then deleted.
+    } else {
+      // A Job has no observedGeneration, so nothing would show that the controller has seen this limit.
+      if (number < spec_["parallelism"].AsInt() && std::min(Count(pods_, IsActive), Wanted()) <= number) return;
+      // The text does not say whether the remaining pods of a work queue are then deleted.
+      if (!spec_.Has("completions") && succeeded_ > 0) return;
     }
     for (const api::Member& field : change.members()) spec_ = spec_.With(field.key.text(), field.value);
     stage_.Edit(client::kJobs, job_, Obj({{"spec", change}}));
