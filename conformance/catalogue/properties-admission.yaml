@@ -14,7 +14,7 @@
   level: must
   source: ["https://kubernetes.io/docs/concepts/policy/resource-quotas/"]
   given: ResourceQuotas with any scopes and limits for pods
-  when: pods with any resources are created, resized, given a deadline, ended and deleted, and a quota is edited
+  when: pods with any resources are created, resized, given a deadline, ended and deleted, and a quota is edited or replaced
   then: status.used is the usage of the pods in scope, and exactly the requests that would exceed a limit are forbidden
   runs_on: [sim, process, remote]
 
@@ -22,7 +22,7 @@
   level: must
   source: ["https://kubernetes.io/docs/concepts/policy/resource-quotas/#quota-on-object-count"]
   given: ResourceQuotas for Services and their node ports, for claims and their storage, or for the number of other objects
-  when: such objects are created, edited and deleted, and a quota is edited
+  when: such objects are created, edited and deleted, and a quota is edited or replaced
   then: status.used is the usage of the objects in scope, and exactly the requests that would exceed a limit are forbidden
   runs_on: [sim, process, remote]
 
@@ -51,6 +51,6 @@
     - https://kubernetes.io/docs/reference/kubernetes-api/policy-resources/validating-admission-policy-binding-v1/
   since: "1.30"
   given: a ValidatingAdmissionPolicy and its bindings with any rules, selectors, conditions, parameters and actions
-  when: objects are created, updated and deleted
+  when: objects are created, updated and deleted, and connections to pods are requested
   then: exactly the bindings that match a request and find it invalid deny it or warn of it
   runs_on: [sim, process, remote]

@@ -5,7 +5,7 @@
   source: ["https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/"]
   given: nodes with various topology labels and taints, and pods on them in two namespaces
   when: pods with any topology spread constraints, node affinity and tolerations arrive
-  then: each can go to exactly the nodes that keep its constraints, and invalid constraints are rejected
+  then: each can go to exactly the nodes that keep its constraints and prefers emptier domains, and invalid constraints are rejected
   needs: [disruption]
   runs_on: [sim, process, remote]
 
@@ -14,7 +14,7 @@
   source: ["https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity"]
   given: nodes with various topology labels, and pods with any affinity terms on them in two namespaces
   when: pods with any inter-pod affinity and anti-affinity arrive
-  then: each can go to exactly the nodes that its required terms and the anti-affinity of other pods allow, and invalid terms are rejected
+  then: each can go to exactly the nodes that its required terms and the anti-affinity of other pods allow, its preferred terms decide among them, and invalid terms are rejected
   needs: [disruption]
   runs_on: [sim, process, remote]
 
@@ -25,7 +25,7 @@
     - "https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/"
   given: nodes with various labels and taints, of which one is unschedulable
   when: pods with any nodeSelector, node affinity and tolerations arrive
-  then: each can go to exactly the nodes that it selects and tolerates, and invalid requirements and tolerations are rejected
+  then: each can go to exactly the nodes that it selects and tolerates, its preferences decide among them, and invalid requirements and tolerations are rejected
   needs: [disruption]
   runs_on: [sim, process, remote]
 
@@ -54,7 +54,7 @@
   level: must
   source: ["https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#preemption"]
   given: two nodes with pods of any priorities, sizes, host ports and anti-affinity, and any PodDisruptionBudgets
-  when: further pods with any priority and preemption policy arrive
+  when: further pods with any priority and preemption policy arrive, and the budgets change
   then: a pod preempts only if it must and may, its victims are among the least important that suffice, and it gets their room
   needs: [disruption]
   runs_on: [sim, process, remote]

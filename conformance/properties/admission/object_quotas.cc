@@ -1,4 +1,5 @@
 // The Services, claims and other objects that ResourceQuotas admit and count.
+#include <algorithm>
 #include <map>
 
 #include "conformance/properties/admission/quota_trial.h"
@@ -45,7 +46,8 @@ class CountedClaims final : public CountedObjects {
  public:
   CountedClaims() : CountedObjects(client::kPersistentVolumeClaims) {}
   Value Usage(const Value& claim, const Reading& reading) const override {
-    const int64_t storage = Milli(claim.At({"spec", "resources", "requests", "storage"}));
+    const int64_t storage = std::max(Milli(claim.At({"spec", "resources", "requests", "storage"})),
+                                     Milli(claim.At({"status", "allocatedResources", "storage"})));
     const std::string of_class = claim["spec"]["storageClassName"].str() + std::string(kOfClass);
     return CountedObjects::Usage(claim, reading)
         .With("requests.storage", storage)
@@ -53,8 +55,12 @@ class CountedClaims final : public CountedObjects {
         .With(of_class + "persistentvolumeclaims", 1000);
   }
   Value ValuesFor(const Value& claim, std::string_view) const override {
-    const Value& name = claim["spec"]["volumeAttributesClassName"];
-    return name.empty() ? Value() : Arr({name});
+    Value names;
+    for (const Value& name : {claim["spec"]["volumeAttributesClassName"],
+                              claim.At({"status", "modifyVolumeStatus", "targetVolumeAttributesClassName"})}) {
+      if (!name.empty()) names = names.Append(name);
+    }
+    return names;
   }
 };
 
@@ -90,16 +96,24 @@ Value DrawServices(Draw& draw) {
   return DrawQuotaTrial(draw, DrawCountedService, quota, edit);
 }
 
-// The classes do not exist, and the selector matches no volume, so the claims stay pending. Their status
-// belongs to the volume controller.
+// The classes do not exist, and the selector matches no volume, so the claims stay pending. They get only
+// those fields of the status that the volume controller leaves to a resizer.
 Value DrawClaims(Draw& draw, int64_t release) {
   const bool has_attributes = draw.Flag("attributes") && release >= 34;
+  const bool has_targets = draw.Flag("targets") && has_attributes;
   const auto claim = [&](Draw& in) {
     Value spec = Yaml("{accessModes: [ReadWriteOnce], selector: {matchLabels: {trial: $T}}}")
                      .With({"resources", "requests", "storage"}, in.Pick("storage", {"1Mi", "2Mi", "1Gi"}));
     in.Set(spec, "storageClassName", {"", "$T-gold", "$T-gold", "$T-bronze"});
     if (has_attributes) in.Set(spec, "volumeAttributesClassName", {nullptr, "$T-fast", "$T-slow"});
-    return Obj({{"spec", spec}});
+    Value drawn = Obj({{"spec", spec}});
+    if (in.Flag("is resized") && release >= 32) {
+      drawn = drawn.With({"status", "allocatedResources", "storage"}, in.Pick("allocated", {"1Mi", "3Mi"}));
+    }
+    if (!has_targets || !in.Flag("is modified")) return drawn;
+    return drawn.With({"status", "modifyVolumeStatus"},
+                      Obj({{"status", in.Pick("progress", {"Pending", "InProgress", "Infeasible"})},
+                           {"targetVolumeAttributesClassName", in.Pick("target", {"$T-fast", "$T-slow"})}}));
   };
   const auto quota = [&](Draw& in) {
     const std::string gold = "$T-gold" + std::string(kOfClass);
@@ -107,7 +121,8 @@ Value DrawClaims(Draw& draw, int64_t release) {
       return DrawQuota(in, {"requests.storage", "persistentvolumeclaims", "count/persistentvolumeclaims",
                             gold + "requests.storage", gold + "persistentvolumeclaims"});
     }
-    const std::string op = in.Text("operator", {"In", "NotIn", "Exists", "DoesNotExist"});
+    // The text does not say what NotIn means for a claim with two classes.
+    const std::string op = in.Text("operator", {"In", has_targets ? "In" : "NotIn", "Exists", "DoesNotExist"});
     Value requirement = Obj({{"scopeName", "VolumeAttributesClass"}, {"operator", op}});
     if (op.ends_with("In")) requirement = requirement.With("values", in.Subset("values", {"$T-fast", "$T-slow"}, 1));
     return DrawQuota(in, {"requests.storage", "persistentvolumeclaims"},

@@ -1,8 +1,9 @@
 // The requests that a ValidatingAdmissionPolicy and its bindings match, in dry runs. A policy names only an invented
-// API group, invented resources or a namespace of its trial, and also selects the trial's label.
+// API group, invented resources or names of its trial, and also requires the trial's label or one of its names.
 #include <algorithm>
 
 #include "conformance/properties/admission/policy_world.h"
+#include "conformance/properties/selected_labels.h"
 #include "conformance/trials/model.h"
 #include "reference/api/codecs/json.h"
 
@@ -31,10 +32,11 @@ Value DrawMatchRule(Draw& draw, const PolicyWorld& world) {
   draw.Set(rule, "apiVersions", {all, all, Arr({"v1"}), Arr({"v2"}), Arr({"v3", "v1"})});
   draw.Set(rule, "scope", {nullptr, nullptr, nullptr, "*", "Namespaced", "Cluster"});
   draw.Set(rule, "resourceNames", {nullptr, nullptr, nullptr, Arr({}), Arr({"$T-new"}), Arr({"$T", "$T-old"})});
-  if (draw.Flag("namespaces", 6))
-    return rule.With("apiGroups", Arr({""}))
-        .With("resources", Arr({"namespaces"}))
-        .With("resourceNames", Arr({"$T-new"}));
+  if (draw.Flag("core", 5)) {
+    draw.Set(rule, "resources",
+             {Arr({"namespaces"}), Arr({"namespaces", "pods"}), Arr({"namespaces", "pods/attach"}), Arr({"pods/*"})});
+    return rule.With("apiGroups", Arr({""})).With("resourceNames", Arr({"$T-new"}));
+  }
   draw.Set(rule, "resources",
            {Arr({"*/*"}), Arr({"*/*"}), all, Arr({kLocals}), Arr({kGlobals, kLocals}), Arr({"*/status"}),
             Arr({kLocals + std::string("/*")}), Arr({kLocals + std::string("/status"), kGlobals})});
@@ -50,7 +52,9 @@ Value DrawColourSelector(Draw& draw) {
   const Value options =
       Yaml(R"([{}, {matchLabels: {colour: red}}, {matchExpressions: [{key: colour, operator: Exists}]},
       {matchExpressions: [{key: colour, operator: NotIn, values: [red]}]},
-      {matchExpressions: [{key: colour, operator: DoesNotExist}]}])");
+      {matchExpressions: [{key: colour, operator: DoesNotExist}]},
+      {matchExpressions: [{key: colour, operator: In, values: [blue, red]},
+                          {key: colour, operator: NotIn, values: [blue]}]}])");
   return draw.Pick("selector", std::vector(options.items().begin(), options.items().end()));
 }
 
@@ -69,16 +73,27 @@ Value DrawMatchResources(Draw& draw, const PolicyWorld& world, size_t one_in) {
   return match;
 }
 
-Value DrawPolicy(Draw& draw, const PolicyWorld& world) {
-  Value match = DrawMatchResources(draw, world, 8).With({"objectSelector", "matchLabels", "trial"}, "$T");
+// A policy that requires the trial's names, instead of its label, can match objects without labels.
+Value DrawConstraints(Draw& draw, const PolicyWorld& world, bool is_by_name) {
+  Value match = DrawMatchResources(draw, world, 8);
   if (!match.Has("resourceRules")) {
     const Value any = Yaml("{operations: ['*'], apiVersions: ['*']}");
-    match = match.With("resourceRules", Arr({any.With("apiGroups", Arr({world.group})).With("resources", Arr({"*/*"})),
-                                             any.With("apiGroups", Arr({""}))
-                                                 .With("resources", Arr({"namespaces"}))
-                                                 .With("resourceNames", Arr({"$T-new"}))}));
+    match =
+        match.With("resourceRules", Arr({any.With("apiGroups", Arr({world.group})).With("resources", Arr({"*/*"})),
+                                         any.With("apiGroups", Arr({""}))
+                                             .With("resources", Arr({"namespaces", "pods/attach", "pods/portforward"}))
+                                             .With("resourceNames", Arr({"$T-new"}))}));
   }
-  Value policy = Obj({{"matchConstraints", match}});
+  if (!is_by_name) return match.With({"objectSelector", "matchLabels", "trial"}, "$T");
+  Value rules;
+  for (const Value& rule : match["resourceRules"].items()) {
+    rules = rules.Append(rule["resourceNames"].empty() ? rule.With("resourceNames", Arr({"$T-old", "$T-new"})) : rule);
+  }
+  return match.With("resourceRules", rules);
+}
+
+Value DrawPolicy(Draw& draw, const PolicyWorld& world, bool is_by_name) {
+  Value policy = Obj({{"matchConstraints", DrawConstraints(draw, world, is_by_name)}});
   draw.Set(policy, "failurePolicy", {nullptr, "Fail", "Ignore"});
   const std::string kind = draw.Text("paramKind", {"", "", "", "Local", "Local", "Global"});
   if (!kind.empty()) policy = policy.With("paramKind", Obj({{"apiVersion", world.group + "/v1"}, {"kind", kind}}));
@@ -86,6 +101,13 @@ Value DrawPolicy(Draw& draw, const PolicyWorld& world) {
       Obj({{"expression", kind.empty() ? draw.Pick("validation", {"false", "false", "false", "false", kError})
                                        : "params != null && params.spec.passes"}});
   draw.Set(validation, "reason", {nullptr, "Forbidden", "RequestEntityTooLarge"});
+  if (draw.Flag("has variables", 4)) {
+    // A variable is evaluated only if it is used.
+    policy = policy.With("variables", Arr({Obj({{"name", "unused"}, {"expression", kError}}),
+                                           Obj({{"name", "inner"}, {"expression", validation["expression"]}}),
+                                           Obj({{"name", "outer"}, {"expression", "variables.inner"}})}));
+    validation = validation.With("expression", "variables.outer == true");
+  }
   policy = policy.With("validations", draw.Flag("passing validation") ? Arr({Obj({{"expression", "true"}}), validation})
                                                                       : Arr({validation}));
   if (!draw.Flag("has conditions", 3)) return policy;
@@ -118,13 +140,19 @@ Value DrawPolicyTrial(Draw& draw, const PolicyWorld& world) {
   const auto target = [](Draw& in, const std::vector<Value>& resources) {
     return Obj({{"resource", in.Pick("resource", resources)}, {"namespace", in.Between("namespace", 0, 1)}});
   };
-  const auto labels = [](Draw& in) {
-    Value drawn = Obj({{"trial", in.Flag("foreign", 12) ? "$T-other" : "$T"}});
-    in.Set(drawn, "colour", {nullptr, "red", "blue"});
+  const bool is_by_name = draw.Flag("by name");
+  const auto labels = [&](Draw& in) {
+    Value drawn = is_by_name ? Value::EmptyObject() : Obj({{"trial", in.Flag("foreign", 12) ? "$T-other" : "$T"}});
+    in.Set(drawn, "colour", {nullptr, nullptr, "red", "red", "blue"});
     return drawn;
   };
   const Value stored = target(draw, {kLocals, kLocals, kGlobals}).With("old", draw.One("old", labels));
   const auto request = [&](Draw& in) {
+    if (in.Flag("connects", is_by_name ? 5 : 20)) {
+      return Yaml("{resource: pods, operation: CONNECT, name: $T-new, version: v1}")
+          .With("namespace", in.Between("namespace", 0, 1))
+          .With("subresource", in.Pick("subresource", {"/attach", "/portforward"}));
+    }
     const std::string operation =
         in.Text("operation", {"CREATE", "CREATE", "CREATE", "UPDATE", "UPDATE", "status", "DELETE"});
     Value drawn = operation == "CREATE" ? target(in, {kLocals, kLocals, kLocals, kGlobals, "namespaces"}) : stored;
@@ -134,64 +162,58 @@ Value DrawPolicyTrial(Draw& draw, const PolicyWorld& world) {
         .With("name", operation == "CREATE" ? "$T-new" : "$T-old")
         .With("version", drawn["resource"] == Value("namespaces") ? "v1" : in.Pick("version", {"v1", "v2"}));
   };
-  const Value policy = draw.One("policy", [&](Draw& in) { return DrawPolicy(in, world); });
+  const Value policy = draw.One("policy", [&](Draw& in) { return DrawPolicy(in, world, is_by_name); });
   return Obj({{"policy", policy},
               {"bindings", draw.List("bindings", 2, 5, [&](Draw& in) { return DrawPolicyBinding(in, world, policy); })},
               {"stored", stored},
               {"requests", draw.List("requests", 3, 13, request)}});
 }
 
-bool Selects(const Value& selector, const Value& labels) {
-  const Value& requirement = selector["matchExpressions"][0];
-  const std::string op = requirement["operator"].str();
-  const bool meets = op.empty() || (op == "NotIn" ? !Lists(requirement["values"], labels["colour"])
-                                                  : labels.Has("colour") == (op == "Exists"));
-  return meets && std::ranges::all_of(selector["matchLabels"].members(),
-                                      [&](const api::Member& each) { return labels[each.key.text()] == each.value; });
-}
+bool IsNamespaced(const Value& request) { return Lists(Arr({kLocals, "pods"}), request["resource"]); }
 
 bool Matches(const Value& match, const Value& request, const PolicyWorld& world, const Reading& reading) {
   const std::string resource = request["resource"].str();
   const std::string subresource = request["subresource"].str();
+  const bool is_core = resource == "namespaces" || resource == "pods";
   const auto is_matched = [&](const Value& rule) {
     const auto covers = [&](const char* list, const Value& item) {
       return Lists(rule[list], item) || Lists(rule[list], "*");
     };
     const auto names = [&](const std::string& pattern) { return Lists(rule["resources"], pattern); };
-    const bool has_equivalent = match["matchPolicy"] != Value("Exact") && resource != "namespaces" &&
+    const bool has_equivalent = match["matchPolicy"] != Value("Exact") && !is_core &&
                                 (covers("apiVersions", "v1") || covers("apiVersions", "v2"));
     const bool is_below = !subresource.empty() || reading.contains(kMatchesParent);
-    return covers("operations", request["operation"]) &&
-           covers("apiGroups", resource == "namespaces" ? "" : world.group) &&
+    return covers("operations", request["operation"]) && covers("apiGroups", is_core ? "" : world.group) &&
            (covers("apiVersions", request["version"]) || has_equivalent) &&
            (names(resource + subresource) || names("*" + subresource) || names("*/*") ||
             (is_below && names(resource + "/*"))) &&
-           rule["scope"] != Value(resource == kLocals ? "Cluster" : "Namespaced") &&
+           rule["scope"] != Value(IsNamespaced(request) ? "Cluster" : "Namespaced") &&
            (rule["resourceNames"].empty() || Lists(rule["resourceNames"], request["name"]));
   };
   const auto is_selected = [&](const char* object) {
-    return request.Has(object) && Selects(match["objectSelector"], request[object]);
+    return match["objectSelector"].empty() ||
+           (request.Has(object) && AreSelectedLabels(request[object], match["objectSelector"]));
   };
   const Value& of_namespace =
       resource == "namespaces" ? request["new"] : world.NamespaceOf(request)["metadata"]["labels"];
   return (!match.Has("resourceRules") || std::ranges::any_of(match["resourceRules"].items(), is_matched)) &&
          std::ranges::none_of(match["excludeResourceRules"].items(), is_matched) &&
          (is_selected("old") || is_selected("new")) &&
-         (resource == kGlobals || Selects(match["namespaceSelector"], of_namespace));
+         (resource == kGlobals || AreSelectedLabels(of_namespace, match["namespaceSelector"]));
 }
 
 enum class Evaluation : unsigned char { kPasses, kFalse, kFailure, kMisconfigured, kUnclear };
 
 Evaluation Evaluate(const Value& policy, const Value& ref, const Value& request, const PolicyWorld& world,
                     const Reading& reading) {
-  const bool is_local = request["resource"] == Value(kLocals);
+  const bool is_local = IsNamespaced(request);
   bool is_skipped = false;
   bool has_error = false;
   for (const Value& condition : policy["matchConditions"].items()) {
     const std::string text = condition["expression"].str();
     has_error = has_error || text == kError;
     is_skipped = is_skipped || (text == "oldObject == null" && request.Has("old")) ||
-                 (text == "object != null" && !request.Has("new")) ||
+                 (text == "object != null" && request["operation"] == Value("DELETE")) ||
                  (text == "namespaceObject != null" && (!is_local || reading.contains(kLacksNamespace)));
   }
   bool passes = false;
@@ -204,7 +226,8 @@ Evaluation Evaluate(const Value& policy, const Value& ref, const Value& request,
     std::erase_if(found, [&](const Value& each) {
       const Value& metadata = each["metadata"];
       return metadata["namespace"].str() != ns ||
-             !(ref.Has("name") ? metadata["name"] == ref["name"] : Selects(ref["selector"], metadata["labels"]));
+             !(ref.Has("name") ? metadata["name"] == ref["name"]
+                               : AreSelectedLabels(metadata["labels"], ref["selector"]));
     });
     // The text does not say whether a namespace is in itself, nor whether conditions come before parameters.
     if (!is_global && ns.empty() && request["resource"] == Value("namespaces")) return Evaluation::kUnclear;
@@ -216,7 +239,8 @@ Evaluation Evaluate(const Value& policy, const Value& ref, const Value& request,
   }
   if (is_skipped) return Evaluation::kPasses;
   const auto is_error = [](const Value& each) { return each["expression"] == Value(kError); };
-  if (has_error || std::ranges::any_of(policy["validations"].items(), is_error)) return Evaluation::kFailure;
+  if (has_error || is_error(policy["variables"][1]) || std::ranges::any_of(policy["validations"].items(), is_error))
+    return Evaluation::kFailure;
   return passes ? Evaluation::kPasses : Evaluation::kFalse;
 }
 
@@ -246,6 +270,21 @@ std::vector<Value> ResultsOf(const Value& input, const Value& request, const Pol
   return denials.empty() ? std::vector{Obj({{"warnings of the bindings", warning}})} : denials;
 }
 
+// The bundled cluster has two faults with connections. It does not look for parameters in their namespace, and it takes
+// their options, which cannot have labels, for an object without labels.
+bool SuitsConnections(const Value& input) {
+  const auto selects_unlabelled = [](const Value& match) {
+    return !match["objectSelector"].empty() && AreSelectedLabels({}, match["objectSelector"]);
+  };
+  const auto is_unsuitable = [&](const Value& binding) {
+    const bool is_local = input["policy"]["paramKind"]["kind"] == Value("Local") && binding.Has("paramRef") &&
+                          !binding["paramRef"].Has("namespace");
+    return is_local || selects_unlabelled(binding["matchResources"]);
+  };
+  return !selects_unlabelled(input["policy"]["matchConstraints"]) &&
+         std::ranges::none_of(input["bindings"].items(), is_unsuitable);
+}
+
 void CheckPolicyTrial(Trial& t, const Value& input, const PolicyWorld& world) {
   const Value& stored = input["stored"];
   t.Must(t.CreateAt(world.RefOf(stored.With("version", "v1")),
@@ -259,13 +298,15 @@ void CheckPolicyTrial(Trial& t, const Value& input, const PolicyWorld& world) {
   world.AwaitBindings(t);
   Judge judge(t, {kMatchesParent, kAlwaysDenies, kLacksNamespace});
   for (const Value& request : input["requests"].items()) {
+    const bool connects = request["operation"] == Value("CONNECT");
+    if (connects && (!world.admits_connections || !SuitsConnections(input))) continue;
     const auto allowed = [&](const Reading& reading) { return ResultsOf(input, request, world, reading); };
     if (allowed({}).empty() || allowed({kMatchesParent}).empty() || allowed({kLacksNamespace}).empty() ||
         allowed({kMatchesParent, kLacksNamespace}).empty())
       continue;
     const auto send = [&] {
       const Exchange answer = world.Try(t, request);
-      if (answer.status >= 300) return Obj({{"denied with", answer.status}});
+      if (answer.status >= 300 && !(connects && answer.status == 404)) return Obj({{"denied with", answer.status}});
       Value warning = Value::EmptyArray();
       for (size_t i = 0; i < input["bindings"].size(); ++i) {
         if (HasWarning(answer, name_of(i))) warning = warning.Append(i);

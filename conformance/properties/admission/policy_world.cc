@@ -34,11 +34,27 @@ void BindMarker(Context& t, const PolicyWorld& world, const std::string& name) {
   t.MustCreate(client::kValidatingAdmissionPolicyBindings, Named(name).With("spec", spec));
 }
 
+bool AdmitsConnections(Context& t, const PolicyWorld& world) {
+  const Value request = Yaml("{resource: pods, operation: CONNECT}").With("name", world.marker);
+  for (size_t ns = 0; ns < world.namespaces.size(); ++ns) {
+    for (const char* subresource : {"/attach", "/portforward"}) {
+      try {
+        if (world.Try(t, request.With("namespace", ns).With("subresource", subresource)).status != 404) return false;
+      } catch (const TestEnd& end) {
+        if (end.kind == TestEnd::Kind::kFailed) throw;
+        return false;
+      }
+    }
+  }
+  return true;
+}
+
 }  // namespace
 
 client::ObjectRef PolicyWorld::RefOf(const Value& request) const {
   const std::string resource = request["resource"].str();
   if (resource == "namespaces") return {client::kNamespaces, "", "", ""};
+  if (resource == "pods") return {client::kPods, NameOf(NamespaceOf(request)), "", ""};
   const bool is_local = resource == kLocals;
   return {{group, request["version"].str(), resource, is_local}, is_local ? NameOf(NamespaceOf(request)) : "", "", ""};
 }
@@ -58,9 +74,12 @@ Exchange PolicyWorld::Try(Context& t, const Value& request) const {
     return Send(t, "POST", collection + "?dryRun=All",
                 {.content_type = "application/json", .body = api::ToJson(ObjectOf(request, request["new"]))});
   }
-  const std::string target = collection + "/" + request["name"].str() + request["subresource"].str() + "?dryRun=All";
+  const std::string path = collection + "/" + request["name"].str() + request["subresource"].str();
+  if (request["operation"] == Value("CONNECT")) return Send(t, "POST", path + "?stdout=true");
+  const std::string target = path + "?dryRun=All";
   if (request["operation"] == Value("DELETE")) return Send(t, "DELETE", target);
-  const Value patch = Value().With({"metadata", "labels"}, request["new"].With("colour", request["new"]["colour"]));
+  const Value labels = Obj({{"trial", request["new"]["trial"]}, {"colour", request["new"]["colour"]}});
+  const Value patch = Value().With({"metadata", "labels"}, labels);
   return Send(t, "PATCH", target, {.content_type = "application/merge-patch+json", .body = api::ToJson(patch)});
 }
 
@@ -102,6 +121,8 @@ PolicyWorld PreparePolicies(Context& t) {
   t.Eventually("a policy with custom parameters is in effect", [&] {
     return HasWarning(world.Try(t, CreationOf(kLocals, Obj({{"marker", world.marker}}))), world.marker);
   });
+  world.admits_connections = AdmitsConnections(t, world);
+  if (!world.admits_connections) t.Step("the cluster does not admit connections to pods, so they are left out");
   return world;
 }
 

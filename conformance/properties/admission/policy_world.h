@@ -14,13 +14,15 @@ namespace kp::conformance {
 inline constexpr const char* kLocals = "kubeprooflocals";
 inline constexpr const char* kGlobals = "kubeproofglobals";
 
-// A request has a `resource`, which may also be "namespaces", a `version`, the number of a `namespace`, a `name`, an
-// `operation`, a `subresource` with its slash, and the labels of the `old` and the `new` object.
+// A request has a `resource`, which may also be "namespaces" or "pods", a `version`, the number of a `namespace`, a
+// `name`, an `operation`, a `subresource` with its slash, and the labels of the `old` and the `new` object. The only
+// operation on pods is CONNECT. It names a pod that does not exist, so the answer is 404 if it is admitted.
 struct PolicyWorld {
   std::string group;
-  std::vector<Value> namespaces;  // the first has no label `colour`, and the second is red
-  std::vector<Value> parameters;  // red, blue and plain in each namespace and in none, each with spec.passes
-  std::string marker;             // a policy that shows when a binding is in effect
+  std::vector<Value> namespaces;   // the first has no label `colour`, and the second is red
+  std::vector<Value> parameters;   // red, blue and plain in each namespace and in none, each with spec.passes
+  std::string marker;              // a policy that shows when a binding is in effect
+  bool admits_connections = true;  // unless the cluster's own policies forbid them
 
   const Value& NamespaceOf(const Value& request) const {
     return namespaces[static_cast<size_t>(request["namespace"].AsInt())];

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <utility>
 
 #include "reference/api/codecs/json.h"
 #include "reference/api/quantity.h"
@@ -41,7 +42,11 @@ class QuotaPlay {
     for (const Value& object : input["existing"].items()) Create(object);
     watcher_ = t_.Watch(client::kResourceQuotas);
     Pause();
-    for (const Value& quota : input["quotas"].items()) CreateQuota(quota, input["steps"][0]["object"]);
+    first_object_ = input["steps"][0]["object"];
+    for (const Value& drawn : input["quotas"].items()) {
+      quotas_.push_back(QuotaOf(drawn));
+      t_.MustCreate(client::kResourceQuotas, quotas_.back());
+    }
     AwaitStatus("at first");
     for (const Value& step : input["steps"].items()) {
       const Value before = Used(quotas_[0], {});
@@ -109,15 +114,14 @@ class QuotaPlay {
     return lacks ? std::vector<Value>{"admitted", "forbidden"} : std::vector<Value>{"admitted"};
   }
 
-  void CreateQuota(const Value& drawn, const Value& next) {
+  Value QuotaOf(const Value& drawn) {
     Value quota = Named(NewName()).With("spec", drawn["spec"]);
     for (const Value& key : drawn["keys"].items())
       quota = quota.With({"spec", "hard", key.AsString()}, AmountOf(key.AsString(), 1'000'000));
     const std::string tight = drawn["keys"][0].str();
-    const int64_t enough = Milli(Used(quota, {})[tight]) + counted_.Usage(next, {})[tight].AsInt();
+    const int64_t enough = Milli(Used(quota, {})[tight]) + counted_.Usage(first_object_, {})[tight].AsInt();
     const int64_t limit = std::max<int64_t>(0, enough + drawn["slack"].AsInt() * Milli(AmountOf(tight, 1)));
-    quotas_.push_back(quota.With({"spec", "hard", tight}, AmountOfMilli(limit)));
-    t_.MustCreate(client::kResourceQuotas, quotas_.back());
+    return quota.With({"spec", "hard", tight}, AmountOfMilli(limit));
   }
 
   void AwaitStatus(const std::string& when) {
@@ -148,9 +152,15 @@ class QuotaPlay {
   void Create(const Value& object) {
     const std::string name = NewName();
     AwaitAdmission("the object " + api::ToJson(object),
-                   [&] { return t_.Create(counted_.resource(), counted_.Manifest(name, object)); });
+                   [&] { return t_.Create(counted_.resource(), counted_.Manifest(name, object.Without("status"))); });
     objects_[name] = object;
     own_.push_back(name);
+    if (!object.Has("status")) return;
+    // The server drops the fields of disabled features.
+    const Value stored = t_.Must(
+        t_.Patch(counted_.resource(), name, client::PatchType::kMerge, Obj({{"status", object["status"]}}), "status"),
+        "patch the status of " + name);
+    objects_[name] = object.With("status", stored["status"]);
   }
 
   bool IsAdmitted(const Value& step, const Value& old, const Value& object, FunctionRef<Context::ApiResult()> dry_run) {
@@ -207,11 +217,29 @@ class QuotaPlay {
     quotas_[0] = api::ApplyMergePatch(quotas_[0], patch);
   }
 
+  // The field `scopes` is immutable. If only the scopeSelector changes, Kubernetes waits for its periodic recount, for
+  // which the text promises no time. In both cases, a new quota takes the place of the old one.
+  void ReplaceQuota(const Value& drawn) {
+    const Value old = std::exchange(quotas_[0], QuotaOf(drawn));
+    const Value spec = quotas_[0]["spec"];
+    if (spec["scopes"] != old["spec"]["scopes"] || Canonical(spec["hard"]) == Canonical(old["spec"]["hard"])) {
+      t_.MustCreate(client::kResourceQuotas, quotas_[0]);
+      t_.MustDelete(client::kResourceQuotas, NameOf(old));
+      return;
+    }
+    Value patch = spec.With("scopeSelector", spec["scopeSelector"]);
+    for (const api::Member& limit : old["spec"]["hard"].members()) {
+      patch = patch.With({"hard", limit.key.text()}, spec["hard"][limit.key.text()]);
+    }
+    t_.MustPatch(client::kResourceQuotas, NameOf(old), client::PatchType::kMerge, Obj({{"spec", patch}}));
+    quotas_[0] = old.With("spec", spec);
+  }
+
   // Returns whether anything has changed.
   bool Take(const Value& step) {
     const std::string action = step["do"].str();
-    if (action == "limit") {
-      EditQuota();
+    if (action == "limit" || action == "replace") {
+      action == "limit" ? EditQuota() : ReplaceQuota(step["quota"]);
       return true;
     }
     if (step.Has("object")) {
@@ -236,6 +264,7 @@ class QuotaPlay {
   int attempt_;
   Duration patience_;
   int names_ = 0;
+  Value first_object_;
   std::map<std::string, Value> objects_;
   std::vector<std::string> own_;
   std::vector<Value> quotas_;
@@ -256,13 +285,15 @@ Value DrawQuota(Draw& draw, const std::vector<Value>& keys, const Value& spec) {
 Value DrawQuotaTrial(Draw& draw, Draw::Part object, Draw::Part quota, Draw::Part edit) {
   const auto step = [&](Draw& in) {
     const std::string action =
-        in.Text("do", {"try", "try", "create", "create", "edit", "edit", "edit", "delete", "limit"});
-    if (action == "try" || action == "create") return Obj({{"do", action}, {"object", in.One("object", object)}});
+        in.Text("do", {"try", "try", "create", "create", "edit", "edit", "edit", "delete", "limit", "replace"});
+    if (action == "replace") return Obj({{"do", action}, {"quota", in.One("quota", quota)}});
+    if (action == "try" || action == "create")
+      return Obj({{"do", action}, {"object", in.One("object", object).Without("status")}});
     const Value drawn = Obj({{"do", action}, {"target", in.Between("target", 0, 2)}});
     return action == "edit" ? drawn.With("edit", in.One("edit", edit)) : drawn;
   };
-  Value steps =
-      Arr({Obj({{"do", draw.Pick("first", {"try", "create"})}, {"object", draw.One("first object", object)}})});
+  Value steps = Arr({Obj({{"do", draw.Pick("first", {"try", "create"})},
+                          {"object", draw.One("first object", object).Without("status")}})});
   const Value later = draw.List("steps", 0, 10, step);
   for (const Value& each : later.items()) steps = steps.Append(each);
   return Obj({{"existing", draw.List("existing", 0, 4, object)},

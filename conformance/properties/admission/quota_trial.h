@@ -1,11 +1,11 @@
 // The part that the models of ResourceQuotas share. A trial has objects of one resource, and this input:
 //
-//   existing: the objects that are created before the quotas
+//   existing: the objects that are created before the quotas; only these keep a drawn `status`
 //   quotas:   each with its `spec` for the scopes, its `keys`, and the `slack` of the first key, which is otherwise
-//   just
-//             enough for the object of the first step
-//   steps:    each with `do`, which is try (a dry run), create, edit, delete or limit (an edit of the first quota), and
-//             with an `object`, or with the number of a `target` and an `edit` of a `patch` and a `subresource`
+//             just enough for the object of the first step
+//   steps:    each with `do`, which is try (a dry run), create, edit, delete, limit (an edit of the first quota) or
+//             replace (that quota), and with an `object`, a `quota`, or the number of a `target` and an `edit` of a
+//             `patch` and a `subresource`
 #pragma once
 
 #include <string>

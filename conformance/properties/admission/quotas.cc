@@ -40,7 +40,10 @@ Value DrawCountedPod(Draw& draw, const PodWorld& world) {
   const auto priority = static_cast<size_t>(draw.Between("priority class", 0, 2));
   const Value name = priority == 0 ? world.features.default_priority_class : world.classes[priority - 1];
   if (!name.is_null()) spec = spec.With("priorityClassName", name);
-  return Obj({{"spec", draw.Flag("has affinity") ? spec.With("affinity", draw.One("affinity", DrawAffinity)) : spec}});
+  Value pod =
+      Obj({{"spec", draw.Flag("has affinity") ? spec.With("affinity", draw.One("affinity", DrawAffinity)) : spec}});
+  if (draw.Flag("has ended", 6)) draw.Set(pod, "status", {Yaml("{phase: Succeeded}"), Yaml("{phase: Failed}")});
+  return pod;
 }
 
 Value DrawPodQuota(Draw& draw, const PodWorld& world) {

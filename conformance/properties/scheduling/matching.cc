@@ -54,13 +54,16 @@ Value MergedSelector(const Value& term, const Value& labels) {
 
 bool MeetsNodeSelector(const Value& spec, const Value& node) { return HasAll(node["labels"], spec["nodeSelector"]); }
 
+bool MeetsNodeTerm(const Value& term, const Value& node) {
+  const bool is_empty = term["matchExpressions"].empty() && term["matchFields"].empty();
+  return !is_empty && MeetsAll(node["labels"], term["matchExpressions"]) &&
+         MeetsAll(Obj({{"metadata.name", node["name"]}}), term["matchFields"]);
+}
+
 bool MeetsNodeAffinity(const Value& spec, const Value& node) {
   const Value& required = spec["affinity"]["nodeAffinity"][kRequired];
-  return required.is_null() || std::ranges::any_of(required["nodeSelectorTerms"].items(), [&](const Value& term) {
-           const bool is_empty = term["matchExpressions"].empty() && term["matchFields"].empty();
-           return !is_empty && MeetsAll(node["labels"], term["matchExpressions"]) &&
-                  MeetsAll(Obj({{"metadata.name", node["name"]}}), term["matchFields"]);
-         });
+  return required.is_null() || std::ranges::any_of(required["nodeSelectorTerms"].items(),
+                                                   [&](const Value& term) { return MeetsNodeTerm(term, node); });
 }
 
 bool Tolerates(const Value& spec, const Value& taint) {
@@ -68,6 +71,12 @@ bool Tolerates(const Value& spec, const Value& taint) {
     return (toleration["key"].empty() || toleration["key"] == taint["key"]) &&
            (toleration["effect"].empty() || toleration["effect"] == taint["effect"]) &&
            (toleration["operator"] == Value("Exists") || toleration["value"].str() == taint["value"].str());
+  });
+}
+
+bool IsDiscouraged(const Value& spec, const Value& node) {
+  return std::ranges::any_of(node["taints"].items(), [&](const Value& taint) {
+    return taint["effect"] == Value("PreferNoSchedule") && !Tolerates(spec, taint);
   });
 }
 

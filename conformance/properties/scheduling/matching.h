@@ -17,8 +17,11 @@ bool Mentions(const Value& selector, const Value& key);
 Value MergedSelector(const Value& term, const Value& labels);
 
 bool MeetsNodeSelector(const Value& spec, const Value& node);
+bool MeetsNodeTerm(const Value& term, const Value& node);
 bool MeetsNodeAffinity(const Value& spec, const Value& node);
 bool Tolerates(const Value& spec, const Value& taint);
+// Whether the node has a PreferNoSchedule taint that the pod does not tolerate.
+bool IsDiscouraged(const Value& spec, const Value& node);
 
 // The labels trial, app and rev of a pod, and a selector of them that requires the trial.
 Value DrawPodLabels(Draw& draw);

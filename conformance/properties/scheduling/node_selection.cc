@@ -1,4 +1,4 @@
-// nodeSelector, required node affinity, taints and tolerations, and unschedulable nodes.
+// nodeSelector, node affinity, taints and tolerations, and unschedulable nodes.
 #include <algorithm>
 
 #include "conformance/properties/scheduling/matching.h"
@@ -22,6 +22,12 @@ constexpr Rule kCordon{"An unschedulable node gets only pods that tolerate the t
 constexpr Rule kPossible{
     "A pod can go to each node that it selects and whose taints it tolerates. Preferences exclude no node.",
     "concepts/scheduling-eviction/assign-pod-node/#node-affinity"};
+constexpr Rule kBetter{
+    "Among the possible nodes, a pod prefers the one with the greatest sum of the weights of its matching preferred "
+    "terms, and avoids PreferNoSchedule taints that it does not tolerate.",
+    "concepts/scheduling-eviction/assign-pod-node/#node-affinity-weight"};
+constexpr Rule kValidWeight{"The weight of a preferred term is between 1 and 100.",
+                            "concepts/scheduling-eviction/assign-pod-node/#node-affinity-weight"};
 constexpr Rule kComparison{"Gt requires that the pod's value is greater than the node's label, and Lt that it is less.",
                            "concepts/scheduling-eviction/assign-pod-node/#operators"};
 constexpr Rule kValidValues{"In and NotIn need values, Exists and DoesNotExist take none, and Gt and Lt take one.",
@@ -63,6 +69,20 @@ Value DrawTerm(Draw& draw) {
   return term;
 }
 
+bool HasInvalidBound(const Value& term) {
+  return std::ranges::any_of(term["matchExpressions"].items(), [](const Value& each) {
+    const bool compares = each["operator"] == Value("Gt") || each["operator"] == Value("Lt");
+    return compares && !ParseInt(each["values"][0].AsString());
+  });
+}
+
+// The text does not say what a bound that is no integer does to a preference.
+Value DrawPreference(Draw& draw) {
+  const Value term = DrawTerm(draw);
+  return Obj({{"weight", draw.Pick("weight", {1, 30, 30, 40, 40, 100})},
+              {"preference", HasInvalidBound(term) ? Value::EmptyObject() : term}});
+}
+
 Value DrawToleration(Draw& draw) {
   Value toleration = Value::EmptyObject();
   draw.Set(toleration, "key", {"$W/a", "$W/a", "$W/a", "$W/b", "node.kubernetes.io/unschedulable", nullptr});
@@ -83,11 +103,9 @@ Value DrawArrival(Draw& draw) {
   if (!draw.Flag("anywhere", 3)) {
     spec = spec.With({"affinity", "nodeAffinity", kRequired, "nodeSelectorTerms"}, draw.List("terms", 1, 3, DrawTerm));
   }
-  if (draw.Flag("prefers", 8)) {
-    const Value preference =
-        draw.Pick("preference", {Yaml("{matchExpressions: [{key: $W/b, operator: Exists}]}"),
-                                 Yaml("{matchFields: [{key: metadata.name, operator: In, values: [$1]}]}")});
-    spec = spec.With({"affinity", "nodeAffinity", kPreferred}, Arr({Obj({{"weight", 1}, {"preference", preference}})}));
+  if (draw.Flag("prefers")) {
+    spec = spec.With({"affinity", "nodeAffinity", kPreferred}, draw.List("preferences", 1, 5, DrawPreference));
+    if (draw.Flag("tolerates all", 3)) spec = spec.With("tolerations", Yaml("[{operator: Exists}]"));
   }
   return Obj({{"spec", spec}, {"choice", draw.Between("choice", 0, 23)}});
 }
@@ -108,6 +126,7 @@ Value DrawSelection(Draw& draw) {
   return Obj({{"arrivals", draw.List("arrivals", 1, 40, DrawArrival)},
               {"invalidRequirements", draw.List("invalidRequirements", 0, 3, requirement)},
               {"invalidTolerations", draw.List("invalidTolerations", 0, 2, toleration)},
+              {"invalidWeight", draw.Pick("invalidWeight", {nullptr, 0, 101})},
               {"compares", draw.Flag("compares", 4)}});
 }
 
@@ -127,13 +146,22 @@ std::optional<Verdict> Judge(const Value& spec, const Value& node) {
     return Verdict{false, kCordon};
   }
   // One sentence keeps a pod with a bound that is no integer from all nodes, and another lets any of its terms match.
-  for (const Value& term : spec.At({"affinity", "nodeAffinity", kRequired, "nodeSelectorTerms"}).items()) {
-    for (const Value& each : term["matchExpressions"].items()) {
-      const bool compares = each["operator"] == Value("Gt") || each["operator"] == Value("Lt");
-      if (compares && !ParseInt(each["values"][0].AsString())) return {};
-    }
-  }
+  const Value& terms = spec.At({"affinity", "nodeAffinity", kRequired, "nodeSelectorTerms"});
+  if (std::ranges::any_of(terms.items(), HasInvalidBound)) return {};
   return Verdict{true, kPossible};
+}
+
+// The text does not weigh a taint against a preferred term.
+bool Outranks(const Value& spec, const Value& node, const Value& rival) {
+  const auto sum = [&](const Value& at) {
+    int64_t weights = 0;
+    for (const Value& term : spec.At({"affinity", "nodeAffinity", kPreferred}).items()) {
+      if (MeetsNodeTerm(term["preference"], at)) weights += term["weight"].AsInt();
+    }
+    return weights;
+  };
+  if (IsDiscouraged(spec, node)) return false;
+  return IsDiscouraged(spec, rival) ? sum(node) >= sum(rival) : 5 * sum(node) > 6 * sum(rival);
 }
 
 void CheckSelection(Trial&, Stage& stage, const Value& input) {
@@ -141,9 +169,14 @@ void CheckSelection(Trial&, Stage& stage, const Value& input) {
   for (const Value& each : input["invalidTolerations"].items()) {
     stage.Refuse(Value().With({"spec", "tolerations"}, Arr({each})), kValidToleration);
   }
+  if (!input["invalidWeight"].is_null()) {
+    const Value term = Obj({{"weight", input["invalidWeight"]}, {"preference", Value::EmptyObject()}});
+    stage.Refuse(Value().With({"spec", "affinity", "nodeAffinity", kPreferred}, Arr({term})), kValidWeight);
+  }
   stage.Sync();
   for (const Value& pod : input["arrivals"].items()) {
-    stage.Place(pod, [&](const Value& node) { return Judge(pod["spec"], node); });
+    const auto outranks = [&](const Value& node, const Value& rival) { return Outranks(pod["spec"], node, rival); };
+    stage.Place(pod, [&](const Value& node) { return Judge(pod["spec"], node); }, {kBetter, outranks});
   }
   // The checks above follow the API reference, where the operator relates the label to the value. The table of
   // operators has the opposite direction.
@@ -159,7 +192,7 @@ void CheckSelection(Trial&, Stage& stage, const Value& input) {
 BEHAVIOUR("properties/scheduling/node-selection") {
   CheckOnStage(t, World(t, {.nodes = Yaml(kNodes)}),
                {.generate = DrawSelection,
-                .outcomes = {"bound", "unschedulable", "invalid"},
+                .outcomes = {"bound", "preferred", "unschedulable", "invalid"},
                 .covers = {{client::kPods, "spec.affinity.nodeAffinity"}, {client::kPods, "spec.tolerations"}},
                 .trials = 18,
                 .at_once = 6},

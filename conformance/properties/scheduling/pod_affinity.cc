@@ -1,5 +1,6 @@
-// Required inter-pod affinity and anti-affinity.
+// Inter-pod affinity and anti-affinity.
 #include <algorithm>
+#include <map>
 
 #include "conformance/properties/scheduling/matching.h"
 #include "conformance/properties/scheduling/stage.h"
@@ -21,8 +22,13 @@ constexpr Rule kApart{
     "A pod does not join the domain of a pod that its required anti-affinity selects, or whose required anti-affinity "
     "selects it.",
     kPage};
+constexpr Rule kBetter{
+    "Among the possible nodes, a pod prefers the one with the greatest sum. A preferred term that selects a pod in the "
+    "node's domain adds its weight for affinity, and subtracts it for anti-affinity.",
+    kReference};
 constexpr Rule kValid{
-    "A term has a topologyKey. matchLabelKeys and mismatchLabelKeys need a labelSelector, and share no key with it.",
+    "A term has a topologyKey, and a weight is between 1 and 100. matchLabelKeys and mismatchLabelKeys need a "
+    "labelSelector, and share no key with it.",
     kReference};
 
 constexpr char kNodes[] = R"([
@@ -35,8 +41,9 @@ Value DrawTerm(Draw& draw) {
   draw.Set(term, "namespaces",
            {nullptr, nullptr, nullptr, Arr({}), Arr({"$NS"}), Arr({"$OTHER"}), Arr({"$OTHER", "$NS"})});
   draw.Set(term, "namespaceSelector",
-           {nullptr, nullptr, nullptr, nullptr, Yaml("{}"), Yaml("{matchLabels: {kubeproof.test/team: blue}}"),
+           {nullptr, nullptr, nullptr, nullptr, nullptr, Yaml("{}"), Yaml("{matchLabels: {kubeproof.test/team: blue}}"),
             Yaml("{matchLabels: {kubeproof.test/team: red}}"),
+            Yaml("{matchExpressions: [{key: kubeproof.test/team, operator: NotIn, values: [red]}]}"),
             Yaml("{matchExpressions: [{key: kubeproof.test/team, operator: DoesNotExist}]}")});
   const Value keys = draw.Pick("keys", {nullptr, nullptr, "matchLabelKeys", "mismatchLabelKeys"});
   if (!keys.is_null()) draw.Set(term, keys.AsString(), {Arr({"rev"}), Arr({"absent", "rev"}), Arr({"rev", "app"})});
@@ -52,7 +59,10 @@ std::optional<std::string_view> Flaw(const Value& pod) {
   std::optional<std::string_view> flaw;
   for (const api::Member& kind : pod["spec"]["affinity"].members()) {
     std::vector<Value> terms(kind.value[kRequired].items().begin(), kind.value[kRequired].items().end());
-    for (const Value& each : kind.value[kPreferred].items()) terms.push_back(each["podAffinityTerm"]);
+    for (const Value& each : kind.value[kPreferred].items()) {
+      if (each["weight"].AsInt() < 1 || each["weight"].AsInt() > 100) return "";
+      terms.push_back(each["podAffinityTerm"]);
+    }
     for (const Value& term : terms) {
       if (term["topologyKey"].empty()) return "";
       for (const std::string_view list : {"matchLabelKeys", "mismatchLabelKeys"}) {
@@ -88,10 +98,29 @@ Value DrawResident(Draw& draw) {
   return Flaw(pod) ? pod.Without("spec") : pod;
 }
 
+// A pod with several preferred terms. Its label keeps the terms of other pods from selecting it.
+Value DrawVisitor(Draw& draw) {
+  const auto weighted = [](Draw& inner) {
+    const Value weight =
+        inner.Flag("invalid", 40) ? inner.Pick("flaw", {0, 101}) : inner.Pick("weight", {1, 2, 30, 40, 100});
+    const Value term = DrawTerm(inner);
+    const bool has_app = Mentions(term["labelSelector"], "app");
+    return Obj({{"weight", weight},
+                {"podAffinityTerm", has_app ? term.Without("matchLabelKeys").Without("mismatchLabelKeys") : term}});
+  };
+  Value pod = DrawPod(draw, 8).With({"labels", "trial"}, "$T-visitor");
+  for (const std::string kind : {"podAffinity", "podAntiAffinity"}) {
+    pod = pod.With({"spec", "affinity", kind, kPreferred}, draw.List(kind + "-preferences", 0, 4, weighted));
+  }
+  return pod.With("choice", draw.Between("choice", 0, 23));
+}
+
 Value DrawNeighbours(Draw& draw) {
   const auto arrival = [](Draw& inner) { return DrawPod(inner, 2).With("choice", inner.Between("choice", 0, 11)); };
-  return Obj(
-      {{"residents", draw.List("residents", 0, 8, DrawResident)}, {"arrivals", draw.List("arrivals", 1, 18, arrival)}});
+  Value arrivals = draw.List("arrivals", 1, 15, arrival);
+  const Value visitors = draw.List("visitors", 0, 7, DrawVisitor);
+  for (const Value& visitor : visitors.items()) arrivals = arrivals.Append(visitor);
+  return Obj({{"residents", draw.List("residents", 0, 8, DrawResident)}, {"arrivals", arrivals}});
 }
 
 struct Neighbourhood {
@@ -122,6 +151,46 @@ struct Neighbourhood {
           [&](const Value& term) { return Shares(term, node, other) && Finds(owner, term, avoided); });
     };
     return avoids(pod, other) || avoids(other, pod);
+  }
+
+  // The text adds a weight once for a node, and Kubernetes adds it for each selected pod. These are both sums.
+  std::pair<int64_t, int64_t> Sums(const Value& node) const {
+    std::pair<int64_t, int64_t> sums;
+    for (const auto& [kind, sign] : {std::pair("podAffinity", 1), std::pair("podAntiAffinity", -1)}) {
+      for (const Value& each : pod.At({"spec", "affinity", kind, kPreferred}).items()) {
+        const Value& term = each["podAffinityTerm"];
+        const int64_t count = std::ranges::count_if(stage.pods(), [&](const Value& other) {
+          return !HasFinished(other) && Shares(term, node, other) && Finds(pod, term, other);
+        });
+        sums.first += sign * each["weight"].AsInt() * std::min<int64_t>(count, 1);
+        sums.second += sign * each["weight"].AsInt() * count;
+      }
+    }
+    return sums;
+  }
+
+  // Kubernetes also scores the terms of other pods that select this one, for which the text gives no weights.
+  bool IsScoredByOthers() const {
+    return std::ranges::any_of(stage.pods(), [&](const Value& other) {
+      const auto finds = [&](const Value& each) {
+        return Finds(other, each.Has("weight") ? each["podAffinityTerm"] : each, pod);
+      };
+      const Value& affinity = other["spec"]["affinity"];
+      return std::ranges::any_of(affinity["podAffinity"][kRequired].items(), finds) ||
+             std::ranges::any_of(affinity["podAffinity"][kPreferred].items(), finds) ||
+             std::ranges::any_of(affinity["podAntiAffinity"][kPreferred].items(), finds);
+    });
+  }
+
+  Preference Order() const {
+    if (IsScoredByOthers()) return {};
+    std::map<std::string, std::pair<int64_t, int64_t>> sums;
+    for (const Value& node : stage.nodes()) sums[node["name"].str()] = Sums(node);
+    return {kBetter, [sums](const Value& node, const Value& rival) {
+              const auto& own = sums.at(node["name"].str());
+              const auto& other = sums.at(rival["name"].str());
+              return own.first > other.first && own.second > other.second;
+            }};
   }
 
   std::optional<Verdict> Judge(const Value& node) const {
@@ -182,13 +251,14 @@ BEHAVIOUR("properties/scheduling/pod-affinity") {
       }
       const Neighbourhood around{stage, world.other_namespace,
                                  pod.With("namespace", trial.ns()).With("firstLabels", pod["labels"])};
-      stage.Place(pod, [&](const Value& node) { return around.Judge(node); });
+      stage.Place(
+          pod, [&](const Value& node) { return around.Judge(node); }, around.Order());
     }
   };
   CheckOnStage(
       t, world,
       {.generate = DrawNeighbours,
-       .outcomes = {"bound", "unschedulable", "invalid"},
+       .outcomes = {"bound", "preferred", "unschedulable", "invalid"},
        .covers = {{client::kPods, "spec.affinity.podAffinity"}, {client::kPods, "spec.affinity.podAntiAffinity"}},
        .trials = 36},
       check);

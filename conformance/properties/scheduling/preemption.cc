@@ -53,10 +53,31 @@ Value DrawBudget(Draw& draw) {
               {"elsewhere", draw.Flag("elsewhere", 4)}});
 }
 
+// Before a pod arrives, a budget may be set, be deleted, or protect the pod that would be its victim.
+Value WithChange(Draw& draw, const Value& pod, size_t one_in) {
+  if (!draw.Flag("changes", one_in)) return pod;
+  const std::string change = draw.Text("change", {"set", "delete", "protect", "protect", "protect"});
+  return pod.With("change", change).With("budget", change == "set" ? draw.One("budget", DrawBudget) : Value());
+}
+
+// In a crowd, the nodes are full, and equal pods arrive one after another, as those of a ReplicaSet do.
 Value DrawPreemption(Draw& draw) {
-  return Obj({{"nodes", draw.List("nodes", 2, 2, [](Draw& inner) { return inner.List("pods", 2, 5, DrawResident); })},
+  const bool is_crowd = draw.Flag("crowd", 3);
+  const auto node = [&](Draw& inner) {
+    if (!is_crowd) return inner.List("pods", 2, 5, DrawResident);
+    return inner.List("crowded", 4, 4, [](Draw& in) { return DrawResident(in).With("size", 1); });
+  };
+  Value arrivals;
+  if (is_crowd) {
+    Value pod = draw.One("replica", DrawArrival).With("size", 1).With("priority", 3).With("never", false);
+    if (!draw.Flag("has terms", 4)) pod = pod.Without("avoids").Without("needs");
+    arrivals = draw.List("replicas", 3, 5, [&](Draw& inner) { return WithChange(inner, pod, 2); });
+  } else {
+    arrivals = draw.List("arrivals", 1, 4, [](Draw& inner) { return WithChange(inner, DrawArrival(inner), 5); });
+  }
+  return Obj({{"nodes", draw.List("nodes", 2, 2, node)},
               {"budgets", draw.List("budgets", 0, 2, DrawBudget)},
-              {"arrivals", draw.List("arrivals", 1, 4, DrawArrival)},
+              {"arrivals", arrivals},
               {"ports", draw.Flag("ports", 4)}});
 }
 
@@ -77,10 +98,16 @@ class Contest {
         Start(stage_.pods().back());
       }
     }
-    for (const Value& budget : input_["budgets"].items()) AddBudget(budget);
+    for (const Value& budget : input_["budgets"].items()) SetBudget(budget);
     AwaitBudgets();
     stage_.Sync();
-    for (const Value& pod : input_["arrivals"].items()) Arrive(Built(pod));
+    for (const Value& pod : input_["arrivals"].items()) {
+      if (ChangeBudgets(pod)) {
+        AwaitBudgets();
+        stage_.Sync();
+      }
+      Arrive(Built(pod));
+    }
   }
 
  private:
@@ -110,19 +137,51 @@ class Contest {
                            .With("startTime", "2020-01-01T00:00:" + std::to_string(++second_) + "Z"));
   }
 
-  void AddBudget(const Value& drawn) {
-    const std::string name = t_.Name("budget-" + std::to_string(++second_));
+  // Creates the budget, or edits the one for the same pods.
+  void SetBudget(const Value& drawn) {
+    const std::string name = t_.Name("budget-" + std::to_string(++budgets_made_));
     const bool is_elsewhere = drawn["elsewhere"].AsBool();
     // Several budgets for one pod are a misconfiguration.
-    const auto overlaps = [&](const Value& other) { return other["apps"][0] == drawn["apps"][0]; };
-    if (!is_elsewhere && std::ranges::any_of(budgets_, overlaps)) return;
+    const auto overlaps = [&](const Value& other) {
+      return std::ranges::any_of(drawn["apps"].items(),
+                                 [&](const Value& app) { return std::ranges::count(other["apps"].items(), app) > 0; });
+    };
+    if (!is_elsewhere && std::ranges::count_if(budgets_, overlaps) > 1) return;
+    const auto old = is_elsewhere ? budgets_.end() : std::ranges::find_if(budgets_, overlaps);
     const int64_t least = std::max<int64_t>(Covered(drawn, stage_.pods()) - drawn["allows"].AsInt(), 0);
     const Value apps = Obj({{"key", "app"}, {"operator", "In"}, {"values", drawn["apps"]}});
     const Value selector = Obj({{"matchLabels", Obj({{"trial", t_.prefix()}})}, {"matchExpressions", Arr({apps})}});
+    const Value change = Obj({{"spec", Obj({{"selector", selector}, {"minAvailable", least}})}});
+    if (old != budgets_.end()) {
+      t_.MustPatch(client::kPodDisruptionBudgets, (*old)["name"].str(), client::PatchType::kMerge, change);
+      *old = drawn.With("name", (*old)["name"]).With("minAvailable", least);
+      return;
+    }
     t_.Must(t_.CreateAt({client::kPodDisruptionBudgets, is_elsewhere ? world_.other_namespace : t_.ns(), "", ""},
-                        Named(name).With("spec", Obj({{"selector", selector}, {"minAvailable", least}}))),
+                        Named(name).With("spec", change["spec"])),
             "create the PodDisruptionBudget " + name);
     if (!is_elsewhere) budgets_.push_back(drawn.With("name", name).With("minAvailable", least));
+  }
+
+  // Returns whether anything may have changed.
+  bool ChangeBudgets(const Value& pod) {
+    if (pod["change"] == Value("set")) {
+      SetBudget(pod["budget"]);
+    } else if (pod["change"] == Value("protect")) {
+      const auto allowed = Choices(stage_.pods(), Built(pod), budgets_).AllowedVictims();
+      const auto fewest = std::ranges::min_element(allowed, {}, [](const Choices::Pods& pods) { return pods.size(); });
+      // Budgets cover no arrivals, so their counts change only with victims.
+      if (fewest == allowed.end() || fewest->front()["app"] == Value("v") || fewest->front()["app"] == Value("new")) {
+        return false;
+      }
+      SetBudget(Obj({{"apps", Arr({fewest->front()["app"]})}, {"allows", 0}}));
+    } else if (pod["change"] == Value("delete") && !budgets_.empty()) {
+      t_.MustDelete(client::kPodDisruptionBudgets, budgets_.back()["name"].str());
+      budgets_.pop_back();
+    } else {
+      return false;
+    }
+    return true;
   }
 
   void AwaitBudgets() {
@@ -130,7 +189,7 @@ class Contest {
     for (const Value& budget : budgets_) {
       t_.EventuallyObject(client::kPodDisruptionBudgets, budget["name"].str(), "the budget counts its pods",
                           [&](const Value& stored) {
-                            return stored["status"].Has("observedGeneration") &&
+                            return stored["status"]["observedGeneration"] == stored["metadata"]["generation"] &&
                                    stored["status"]["currentHealthy"].AsInt() == Covered(budget, stage_.pods());
                           });
     }
@@ -245,6 +304,7 @@ class Contest {
   const Value& classes_;
   const Value& input_;
   std::vector<Value> budgets_;
+  int budgets_made_ = 0;
   int second_ = 10;
 };
 
@@ -261,7 +321,10 @@ BEHAVIOUR("properties/scheduling/preemption") {
     classes = classes.With({"PreemptLowerPriority", std::to_string(rank)},
                            MustCreatePriorityClass(t, kLowestPriority + rank));
   }
-  const World world(t, {.nodes = Arr({Yaml(kNode), Yaml(kNode)}), .lanes = 4, .other_namespace = Value::EmptyObject()});
+  // A scheduler may reuse its results only while no other pod comes between equal ones. Simulated time costs nothing.
+  const int lanes = t.cluster().backend() == fixtures::Backend::kSim && !t.UnderFaults() ? 1 : 4;
+  const World world(
+      t, {.nodes = Arr({Yaml(kNode), Yaml(kNode)}), .lanes = lanes, .other_namespace = Value::EmptyObject()});
   CheckOnStage(
       t, world, {.generate = DrawPreemption, .outcomes = {"preempted", "unschedulable"}, .trials = 40},
       [&](Trial& trial, Stage& stage, const Value& input) { Contest(trial, stage, world, classes, input).Check(); });

@@ -59,6 +59,29 @@ Value Tolerating(const Value& pod, std::string_view key) {
   return pod.With({"spec", "tolerations"}, pod["spec"]["tolerations"].Append(toleration));
 }
 
+using Judged = std::pair<size_t, Verdict>;  // with the index of a node
+
+// The pairs of a better and a worse node that have no other node between them.
+std::vector<std::pair<Judged, size_t>> ClosestPairs(const std::vector<Value>& nodes, const std::vector<Judged>& allowed,
+                                                    const Preference& preference) {
+  std::vector<std::pair<Judged, size_t>> pairs;
+  if (!preference.outranks) return pairs;
+  std::set<std::pair<size_t, size_t>> order;
+  for (const Judged& better : allowed) {
+    for (const Judged& worse : allowed) {
+      if (better.first == worse.first || !preference.outranks(nodes[better.first], nodes[worse.first])) continue;
+      order.emplace(better.first, worse.first);
+      pairs.emplace_back(better, worse.first);
+    }
+  }
+  std::erase_if(pairs, [&](const std::pair<Judged, size_t>& pair) {
+    return std::ranges::any_of(allowed, [&](const Judged& middle) {
+      return order.contains({pair.first.first, middle.first}) && order.contains({middle.first, pair.second});
+    });
+  });
+  return pairs;
+}
+
 }  // namespace
 
 World::World(Context& t, const WorldOptions& options)
@@ -250,11 +273,12 @@ std::string Stage::Ask(const Value& pod, const std::set<size_t>& asked, const Va
   return node;
 }
 
-void Stage::Place(const Value& pod, FunctionRef<std::optional<Verdict>(const Value& node)> judge) {
+void Stage::Place(const Value& pod, FunctionRef<std::optional<Verdict>(const Value& node)> judge,
+                  const Preference& preference) {
   const std::string name = NextName();
   const std::string what = "the node of the pod " + name;
-  std::vector<std::pair<size_t, Verdict>> allowed;
-  std::vector<std::pair<size_t, Verdict>> checked;
+  std::vector<Judged> allowed;
+  std::vector<Judged> checked;
   Value forbidden;
   for (size_t i = 0; i < nodes_.size(); ++i) {
     const std::optional<Verdict> verdict = judge(nodes_[i]);
@@ -268,7 +292,15 @@ void Stage::Place(const Value& pod, FunctionRef<std::optional<Verdict>(const Val
                    verdict->contradiction);
     }
   }
-  if (!allowed.empty()) checked.push_back(allowed[static_cast<size_t>(pod["choice"].AsInt()) % allowed.size()]);
+  const auto choice = static_cast<size_t>(pod["choice"].AsInt());
+  const auto pairs = ClosestPairs(nodes_, allowed, preference);
+  if (!pairs.empty()) {
+    const auto& [better, worse] = pairs[choice % pairs.size()];
+    checked.emplace_back(worse, Verdict{false, preference.rule});
+    checked.push_back(better);
+  } else if (!allowed.empty()) {
+    checked.push_back(allowed[choice % allowed.size()]);
+  }
   if (checked.empty()) return;
   std::set<size_t> asked;
   for (const auto& [index, verdict] : checked) asked.insert(index);
@@ -279,6 +311,7 @@ void Stage::Place(const Value& pod, FunctionRef<std::optional<Verdict>(const Val
   }
   t_.Equal(rule, what, node, allowed.empty() ? kNowhere : nodes_[checked.back().first]["name"]);
   t_.Saw(allowed.empty() ? "unschedulable" : "bound");
+  if (!pairs.empty()) t_.Saw("preferred");
 }
 
 void Stage::Refuse(const Value& pod, const Rule& rule, std::string_view contradiction) {

@@ -49,6 +49,13 @@ struct Verdict {
   std::string_view contradiction = "";  // if Kubernetes is known to decide otherwise
 };
 
+// An order among the nodes that are allowed for one pod.
+struct Preference {
+  Rule rule;
+  // Whether the first node is clearly better, although the scheduler also considers how full the nodes are.
+  std::function<bool(const Value& node, const Value& rival)> outranks;
+};
+
 class Stage {
  public:
   Stage(Trial& t, const World& world);
@@ -72,7 +79,9 @@ class Stage {
   // Lets the pod arrive, and compares its node with the verdicts of `judge`, which has none where the text is silent.
   // The pod may go to all forbidden nodes, which it prefers, and to the allowed one that its `choice` picks. One pod
   // thus checks both directions. It is confined by extended resources, which no other scheduling rule looks at.
-  void Place(const Value& pod, FunctionRef<std::optional<Verdict>(const Value& node)> judge);
+  // If `preference` orders any allowed nodes, `choice` picks two of them, and the pod must go to the better one.
+  void Place(const Value& pod, FunctionRef<std::optional<Verdict>(const Value& node)> judge,
+             const Preference& preference = {});
   // Expects that the API server rejects the pod.
   void Refuse(const Value& pod, const Rule& rule, std::string_view contradiction = "");
 

@@ -15,6 +15,9 @@ constexpr Rule kSkew{
     "most maxSkew more matching pods of the namespace than the emptiest eligible domain. That minimum is 0 if there "
     "are fewer than minDomains. Only nodes that pass nodeAffinityPolicy and nodeTaintsPolicy count.",
     kPage};
+constexpr Rule kBetter{
+    "Among the possible nodes, a ScheduleAnyway constraint prefers those whose domain has fewer matching pods.",
+    "concepts/scheduling-eviction/topology-spread-constraints/#example-one-topologyspreadconstraint"};
 constexpr Rule kValid{
     "maxSkew and minDomains are positive, and minDomains needs DoNotSchedule. Each pair of topologyKey and "
     "whenUnsatisfiable occurs once. matchLabelKeys needs a labelSelector, and shares no key with it.",
@@ -32,7 +35,7 @@ Value DrawConstraint(Draw& draw) {
   Value constraint = Obj({{"labelSelector", draw.One("labelSelector", DrawPodSelector)}});
   draw.Set(constraint, "maxSkew", {1, 1, 1, 1, 2, 2, 3});
   draw.Set(constraint, "topologyKey", {"$W/zone", "$W/zone", "$W/rack", "$W/rack", "$W/host"});
-  const bool is_soft = draw.Flag("ScheduleAnyway", 8);
+  const bool is_soft = draw.Flag("ScheduleAnyway", 3);
   if (!is_soft) draw.Set(constraint, "minDomains", {nullptr, nullptr, nullptr, nullptr, 1, 2, 2, 3, 3, 4});
   draw.Set(constraint, "matchLabelKeys", {nullptr, nullptr, nullptr, Arr({}), Arr({"rev"}), Arr({"absent", "rev"})});
   draw.Set(constraint, "nodeAffinityPolicy", {nullptr, "Honor", "Ignore"});
@@ -83,33 +86,46 @@ bool ToleratesAll(const Value& spec, const Value& node, Reading reading) {
   });
 }
 
+bool IsSoft(const Value& constraint) { return constraint["whenUnsatisfiable"] == Value("ScheduleAnyway"); }
+
+bool IsSelected(const Value& spec, const Value& node) {
+  return MeetsNodeSelector(spec, node) && MeetsNodeAffinity(spec, node);
+}
+
+// Whether the node has the topology keys that it needs to count for a soft or a hard constraint.
+bool HasKeys(const Value& spec, const Value& node, bool is_soft, Reading reading) {
+  return std::ranges::all_of(spec["topologySpreadConstraints"].items(), [&](const Value& each) {
+    return node["labels"].Has(each["topologyKey"].AsString()) || (reading >= kSoftKeys && IsSoft(each) != is_soft);
+  });
+}
+
+using Counts = std::map<std::string, int64_t>;  // of the matching pods in each eligible domain
+
+Counts CountsOf(const Stage& stage, const std::vector<Value>& pods, const Value& pod, const Value& constraint,
+                Reading reading) {
+  const Value& spec = pod["spec"];
+  const Value selector = MergedSelector(constraint, pod["labels"]);
+  Counts counts;
+  for (const Value& node : stage.nodes()) {
+    if (!HasKeys(spec, node, IsSoft(constraint), reading)) continue;
+    if (constraint["nodeAffinityPolicy"] != Value("Ignore") && !IsSelected(spec, node)) continue;
+    if (constraint["nodeTaintsPolicy"] == Value("Honor") && !ToleratesAll(spec, node, reading)) continue;
+    counts[node["labels"][constraint["topologyKey"].AsString()].str()] += std::ranges::count_if(
+        pods, [&](const Value& other) { return &stage.NodeOf(other) == &node && Selects(selector, other["labels"]); });
+  }
+  return counts;
+}
+
 bool IsPossible(const Stage& stage, const std::vector<Value>& pods, const Value& pod, const Value& target,
                 Reading reading) {
   const Value& spec = pod["spec"];
-  const auto constraints = spec["topologySpreadConstraints"].items();
-  const auto is_soft = [](const Value& each) { return each["whenUnsatisfiable"] == Value("ScheduleAnyway"); };
-  const auto is_selected = [&](const Value& node) {
-    return MeetsNodeSelector(spec, node) && MeetsNodeAffinity(spec, node);
-  };
-  const auto has_keys = [&](const Value& node) {
-    return std::ranges::all_of(constraints, [&](const Value& each) {
-      return node["labels"].Has(each["topologyKey"].AsString()) || (reading >= kSoftKeys && is_soft(each));
-    });
-  };
-  if (!is_selected(target) || !ToleratesAll(spec, target, kSoftTaints) || !has_keys(target)) return false;
-  return std::ranges::all_of(constraints, [&](const Value& constraint) {
+  if (!IsSelected(spec, target) || !ToleratesAll(spec, target, kSoftTaints)) return false;
+  if (!HasKeys(spec, target, false, reading)) return false;
+  return std::ranges::all_of(spec["topologySpreadConstraints"].items(), [&](const Value& constraint) {
     const Value selector = MergedSelector(constraint, pod["labels"]);
-    if (is_soft(constraint) || (reading >= kEmptySelector && selector.empty())) return true;
-    const std::string key = constraint["topologyKey"].str();
-    std::map<std::string, int64_t> counts;
-    for (const Value& node : stage.nodes()) {
-      if (!has_keys(node) || (constraint["nodeAffinityPolicy"] != Value("Ignore") && !is_selected(node))) continue;
-      if (constraint["nodeTaintsPolicy"] == Value("Honor") && !ToleratesAll(spec, node, reading)) continue;
-      counts[node["labels"][key].str()] += std::ranges::count_if(pods, [&](const Value& other) {
-        return &stage.NodeOf(other) == &node && Selects(selector, other["labels"]);
-      });
-    }
-    const int64_t own = counts[target["labels"][key].str()];
+    if (IsSoft(constraint) || (reading >= kEmptySelector && selector.empty())) return true;
+    Counts counts = CountsOf(stage, pods, pod, constraint, reading);
+    const int64_t own = counts[target["labels"][constraint["topologyKey"].AsString()].str()];
     int64_t least = std::ssize(counts) < constraint["minDomains"].AsInt(1) ? 0 : own;
     for (const auto& [domain, count] : counts) least = std::min(least, count);
     return own + (Selects(selector, pod["labels"]) ? 1 : 0) - least <= constraint["maxSkew"].AsInt();
@@ -117,13 +133,52 @@ bool IsPossible(const Stage& stage, const std::vector<Value>& pods, const Value&
 }
 
 // The text does not say whether terminating and finished pods count, so a verdict must hold in each case.
-std::optional<Verdict> Judge(Trial& t, const Stage& stage, const Value& pod, const Value& node) {
-  std::vector<Value> pods = stage.pods();
-  std::erase_if(pods, [&](const Value& other) { return other["namespace"].AsString() != t.ns(); });
-  std::vector<Value> unfinished = pods;
-  std::erase_if(unfinished, HasFinished);
-  std::vector<Value> active = unfinished;
-  std::erase_if(active, [](const Value& other) { return other["fate"] == Value("terminating"); });
+struct Population {
+  Population(Trial& t, const Stage& stage) : all(stage.pods()) {
+    std::erase_if(all, [&](const Value& other) { return other["namespace"].AsString() != t.ns(); });
+    unfinished = all;
+    std::erase_if(unfinished, HasFinished);
+    active = unfinished;
+    std::erase_if(active, [](const Value& other) { return other["fate"] == Value("terminating"); });
+  }
+
+  std::vector<Value> all;
+  std::vector<Value> unfinished;
+  std::vector<Value> active;
+};
+
+// A node is better if no soft constraint counts more pods for it, and one counts fewer, in each reading.
+Preference OrderOf(const Stage& stage, const Population& population, const Value& pod) {
+  std::vector<Counts> by_node;  // for each reading, population and soft constraint
+  size_t soft = 0;
+  for (const Value& constraint : pod["spec"]["topologySpreadConstraints"].items()) {
+    if (!IsSoft(constraint)) continue;
+    if (MergedSelector(constraint, pod["labels"]).empty()) return {};
+    ++soft;
+    for (const Reading reading : {kText, kSoftTaints}) {
+      for (const std::vector<Value>* pods : {&population.active, &population.unfinished, &population.all}) {
+        Counts counts = CountsOf(stage, *pods, pod, constraint, reading);
+        by_node.emplace_back();
+        for (const Value& node : stage.nodes()) {
+          by_node.back()[node["name"].str()] = counts[node["labels"][constraint["topologyKey"].AsString()].str()];
+        }
+      }
+    }
+  }
+  if (soft == 0) return {};
+  return {kBetter, [by_node, cases = by_node.size() / soft, &pod](const Value& node, const Value& rival) {
+            std::set<size_t> won;
+            for (size_t i = 0; i < by_node.size(); ++i) {
+              const int64_t lead = by_node[i].at(rival["name"].str()) - by_node[i].at(node["name"].str());
+              if (lead < 0) return false;
+              if (lead > 0) won.insert(i % cases);
+            }
+            return won.size() == cases && !IsDiscouraged(pod["spec"], node);
+          }};
+}
+
+std::optional<Verdict> Judge(const Stage& stage, const Population& population, const Value& pod, const Value& node) {
+  const auto& [pods, unfinished, active] = population;
   Verdict verdict{IsPossible(stage, active, pod, node, kText), kSkew};
   bool is_possible = verdict.is_allowed;
   for (const Reading reading : {kText, kSoftKeys, kSoftTaints, kEmptySelector}) {
@@ -163,7 +218,9 @@ void CheckSpread(Trial& t, Stage& stage, const Value& input) {
     if (const std::optional<std::string_view> flaw = Flaw(pod)) {
       stage.Refuse(pod, kValid, *flaw);
     } else {
-      stage.Place(pod, [&](const Value& node) { return Judge(t, stage, pod, node); });
+      const Population population(t, stage);
+      stage.Place(
+          pod, [&](const Value& node) { return Judge(stage, population, pod, node); }, OrderOf(stage, population, pod));
     }
   }
 }
@@ -175,7 +232,7 @@ BEHAVIOUR("properties/scheduling/topology-spread") {
   // An empty selector would count the pods of other trials in the same namespace.
   CheckOnStage(t, world,
                {.generate = DrawSpread,
-                .outcomes = {"bound", "unschedulable", "invalid"},
+                .outcomes = {"bound", "preferred", "unschedulable", "invalid"},
                 .covers = {{client::kPods, "spec.topologySpreadConstraints"}},
                 .trials = 28,
                 .at_once = 4,
