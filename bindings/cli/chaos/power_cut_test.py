@@ -34,7 +34,10 @@ class PowerCut(chaos_test.ChaosCase):
             self.skipTest("not run: it needs busybox-static and real containers")
         script = "for i in $(/busybox seq 6000); do echo $i >> /data/log; /busybox usleep 100000; done"
         container = {"name": "writer", "image": "kubeproof/writer:1", "command": ["/busybox", "sh", "-c", script],
-                     "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
+                     "volumeMounts": [{"name": "data", "mountPath": "/data"}],
+                     # Otherwise the file may be created during the fault, which then also loses that change.
+                     "readinessProbe": {"exec": {"command": ["/busybox", "test", "-e", "/data/log"]},
+                                        "periodSeconds": 1}}
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "writer"}, "spec": {
             "containers": [container], "volumes": [{"name": "data", "emptyDir": {}}],
             "terminationGracePeriodSeconds": 0}}
