@@ -21,6 +21,9 @@ using api::Value;
 
 // While an outcome is missing, or too few trials have a verdict, a model gets up to this multiple of its trials.
 constexpr int kMostMultiple = 4;
+// Shrinking may cost as much as this many seeds, but gets enough trials for a small input.
+constexpr int kShrinkSeeds = 6;
+constexpr int kLeastShrinkTrials = 150;
 constexpr int kMostShrinkTrials = 600;
 constexpr Duration kShrinkTime = 90s;
 constexpr std::string_view kDocs = "https://kubernetes.io/docs/";
@@ -176,8 +179,9 @@ class ModelRun {
     const size_t before = failure_->writes.size();
     const Time began = cluster_.env().Now();
     const bool is_time_free = cluster_.backend() == fixtures::Backend::kSim;
+    const int most = std::clamp(kShrinkSeeds * model_.trials, kLeastShrinkTrials, kMostShrinkTrials);
     const auto has_budget = [&] {
-      return std::ssize(tried_) < kMostShrinkTrials && !fixtures::is_out_of_time &&
+      return std::ssize(tried_) < most && !fixtures::is_out_of_time &&
              (is_time_free || cluster_.env().Now() - began < kShrinkTime);
     };
     tried_.insert(api::ToJson(failure_->input.value()));

@@ -270,21 +270,6 @@ std::vector<Value> ResultsOf(const Value& input, const Value& request, const Pol
   return denials.empty() ? std::vector{Obj({{"warnings of the bindings", warning}})} : denials;
 }
 
-// The bundled cluster has two faults with connections. It does not look for parameters in their namespace, and it takes
-// their options, which cannot have labels, for an object without labels.
-bool SuitsConnections(const Value& input) {
-  const auto selects_unlabelled = [](const Value& match) {
-    return !match["objectSelector"].empty() && AreSelectedLabels({}, match["objectSelector"]);
-  };
-  const auto is_unsuitable = [&](const Value& binding) {
-    const bool is_local = input["policy"]["paramKind"]["kind"] == Value("Local") && binding.Has("paramRef") &&
-                          !binding["paramRef"].Has("namespace");
-    return is_local || selects_unlabelled(binding["matchResources"]);
-  };
-  return !selects_unlabelled(input["policy"]["matchConstraints"]) &&
-         std::ranges::none_of(input["bindings"].items(), is_unsuitable);
-}
-
 void CheckPolicyTrial(Trial& t, const Value& input, const PolicyWorld& world) {
   const Value& stored = input["stored"];
   t.Must(t.CreateAt(world.RefOf(stored.With("version", "v1")),
@@ -299,7 +284,7 @@ void CheckPolicyTrial(Trial& t, const Value& input, const PolicyWorld& world) {
   Judge judge(t, {kMatchesParent, kAlwaysDenies, kLacksNamespace});
   for (const Value& request : input["requests"].items()) {
     const bool connects = request["operation"] == Value("CONNECT");
-    if (connects && (!world.admits_connections || !SuitsConnections(input))) continue;
+    if (connects && !world.admits_connections) continue;
     const auto allowed = [&](const Reading& reading) { return ResultsOf(input, request, world, reading); };
     if (allowed({}).empty() || allowed({kMatchesParent}).empty() || allowed({kLacksNamespace}).empty() ||
         allowed({kMatchesParent, kLacksNamespace}).empty())

@@ -79,7 +79,7 @@ std::vector<Value> ParametersOf(const AdmissionRequest& request, const Value& po
     problem = "paramRef.namespace must not be provided for a cluster-scoped `paramKind`";
     return {};
   }
-  if (ns.empty() && kind->namespaced) ns = request.subject()["metadata"]["namespace"].str();
+  if (ns.empty() && kind->namespaced && request.kind.namespaced) ns = request.NamespaceName();
   if (ns.empty() && kind->namespaced) {
     problem = "cannot use namespaced paramRef in policy binding that matches cluster-scoped resources";
     return {};

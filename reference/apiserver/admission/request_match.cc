@@ -77,6 +77,8 @@ bool IsNamespaceSelected(const Value& selector, const AdmissionRequest& request)
 }
 
 bool IsObjectSelected(const Value& labels, const AdmissionRequest& request) {
+  // The options of a connection cannot have labels, so not even a selector of absent labels matches them.
+  if (!labels.empty() && request.operation == "CONNECT") return false;
   const auto has_labels = [&labels](const Value& object) { return !object.is_null() && Selects(labels, object); };
   if (!labels.empty() && !has_labels(request.object) && !has_labels(request.old)) return false;
   return true;
