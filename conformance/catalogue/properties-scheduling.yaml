@@ -12,6 +12,7 @@
 - id: properties/scheduling/pod-affinity
   level: must
   source: ["https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity"]
+  since: "1.31"
   given: nodes with various topology labels, and pods with any affinity terms on them in two namespaces
   when: pods with any inter-pod affinity and anti-affinity arrive
   then: each can go to exactly the nodes that its required terms and the anti-affinity of other pods allow, its preferred terms decide among them, and invalid terms are rejected

@@ -71,8 +71,10 @@ class Input {
   static std::optional<Input> Generate(const Generator& generator, uint64_t seed, OptionUse& use);
 
   api::Value value() const;
-  // Each has one choice lowered. Those that follow the choice which made this input come first.
-  std::vector<Input> Shrinks() const;
+  // Returns one variant for each call, and nothing after the last. Each has one choice lowered. Those that follow the
+  // choice which made this input come first.
+  using Variants = std::function<std::optional<Input>()>;
+  Variants Shrinks() const;
 
  private:
   struct Tree;

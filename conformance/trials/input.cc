@@ -45,13 +45,17 @@ Case Lowered(const Input::Generator& generator, const Case& parent, size_t place
 }
 
 rc::Seq<Case> Simpler(const Input::Generator& generator, const Case& parent) {
-  std::vector<Case> children;
+  using Step = std::pair<size_t, size_t>;  // the place of a choice, and its new option
+  std::vector<Step> steps;
   for (size_t i = 0; i < parent.choices.size(); ++i) {
     const size_t place = (parent.lowered + i) % parent.choices.size();
     rc::seq::forEach(rc::shrink::towards<size_t>(parent.choices[place].second, 0),
-                     [&](size_t option) { children.push_back(Lowered(generator, parent, place, option)); });
+                     [&](size_t option) { steps.emplace_back(place, option); });
   }
-  return rc::seq::fromContainer(std::move(children));
+  // Lazily, because an input can have thousands of choices.
+  return rc::seq::map(rc::seq::fromContainer(std::move(steps)), [generator, parent](const Step& step) {
+    return Lowered(generator, parent, step.first, step.second);
+  });
 }
 
 rc::Gen<Case> Cases(const Input::Generator& generator, OptionUse& use) {
@@ -77,12 +81,12 @@ std::optional<Input> Input::Generate(const Generator& generator, uint64_t seed, 
 
 Value Input::value() const { return tree_->root.value().value; }
 
-std::vector<Input> Input::Shrinks() const {
-  std::vector<Input> shrinks;
-  rc::seq::forEach(tree_->root.shrinks(), [&](rc::Shrinkable<Case> child) {
-    shrinks.push_back(Input(std::make_shared<Tree>(Tree{std::move(child)})));
-  });
-  return shrinks;
+Input::Variants Input::Shrinks() const {
+  return [children = tree_->root.shrinks()]() mutable -> std::optional<Input> {
+    rc::Maybe<rc::Shrinkable<Case>> child = children.next();
+    if (!child) return std::nullopt;
+    return Input(std::make_shared<Tree>(Tree{std::move(*child)}));
+  };
 }
 
 }  // namespace kp::conformance
@@ -91,7 +95,7 @@ namespace kp::conformance {
 
 std::optional<Input> Input::Generate(const Generator&, uint64_t, OptionUse&) { return std::nullopt; }
 api::Value Input::value() const { UNREACHABLE(); }
-std::vector<Input> Input::Shrinks() const { UNREACHABLE(); }
+Input::Variants Input::Shrinks() const { UNREACHABLE(); }
 
 }  // namespace kp::conformance
 #endif

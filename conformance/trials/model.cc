@@ -160,14 +160,16 @@ class ModelRun {
   }
 
   // The first of the candidates that fails like the present failure. They are tried several at a time.
-  std::optional<Failure> FirstToFail(const std::vector<Input>& candidates, const std::function<bool()>& has_budget) {
+  std::optional<Failure> FirstToFail(const Input::Variants& candidates, const std::function<bool()>& has_budget) {
     size_t next = 0;
     std::map<size_t, Failure> failures;
     cluster_.Concurrently(model_.at_once, [&](int lane) {
-      while (next < candidates.size() && failures.empty() && has_budget()) {
+      while (failures.empty() && has_budget()) {
+        const std::optional<Input> candidate = candidates();
+        if (!candidate) return;
         const size_t own = next++;
-        if (!tried_.insert(api::ToJson(candidates[own].value())).second) continue;
-        Ending ending = Play(static_cast<size_t>(lane), candidates[own]);
+        if (!tried_.insert(api::ToJson(candidate->value())).second) continue;
+        Ending ending = Play(static_cast<size_t>(lane), *candidate);
         if (ending.failure && ending.failure->IsLike(*failure_)) failures.emplace(own, *std::move(ending.failure));
       }
     });

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <set>
 
+#include "conformance/guest/served_release.h"
 #include "conformance/properties/present_objects.h"
 #include "conformance/properties/selected_labels.h"
 #include "conformance/trials/model.h"
 #include "reference/api/quantity.h"
+#include "reference/base/kubernetes_version.h"
 
 namespace kp::conformance {
 namespace {
@@ -356,12 +358,26 @@ class BindingTrial {
   std::map<std::string, Value> live_claims_;  // by name: as sent
 };
 
+Value WithoutAttributesClasses(const Value& input) {
+  Value rest = input.is_object() ? input.Without("volumeAttributesClassName") : input;
+  for (size_t i = 0; i < input.items().size(); ++i) rest = rest.WithItem(i, WithoutAttributesClasses(input[i]));
+  for (const api::Member& member : input.members()) {
+    if (rest.Has(member.key.text())) rest = rest.With(member.key.text(), WithoutAttributesClasses(member.value));
+  }
+  return rest;
+}
+
 }  // namespace
 
 BEHAVIOUR("properties/storage/binding") {
+  // Before 1.34, the feature is off by default. 1.29.4 then drops the field from only one of the two kinds.
+  const bool has_attributes = ServedRelease(t.cluster().ServerIdentity()).value_or(kNewestRelease) >= 34;
   // A real controller makes 20 requests a second, and needs about 20 for a trial.
   const bool is_simulated = t.cluster().backend() == fixtures::Backend::kSim;
-  CheckModel(t, {.generate = DrawBindings,
+  CheckModel(t, {.generate =
+                     [&](Draw& draw) {
+                       return has_attributes ? DrawBindings(draw) : WithoutAttributesClasses(DrawBindings(draw));
+                     },
                  .check = [](Trial& trial, const Value& input) { BindingTrial(trial).Run(input); },
                  .outcomes = {"bound by matching", "left pending", "released"},
                  .covers = {{kPersistentVolumeClaims, "spec"}},
