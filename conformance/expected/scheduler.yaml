@@ -80,3 +80,8 @@
   seen: "1.37.3 unless the parallel filters finish in another order"
   reason: "without an extender, a tie goes to the node that passed the filters first, and not to a random one"
   link: https://github.com/kubernetes/kubernetes/pull/141024
+- id: properties/scheduling/node-selection
+  target: "1.29.0-1.29.4"
+  seen: "1.29.4 if a trial names a node that does not exist"
+  reason: "scheduling ends with an internal error if a pod names a node that does not exist"
+  link: https://github.com/kubernetes/kubernetes/pull/124559
