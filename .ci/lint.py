@@ -22,7 +22,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "b03579c27661dc7591783078b1c0293f742388a8"
+CLEAN = "4a2646bfc01563e3811eb2efc7c774737d6dabda"
 CLANG_TIDY = "clang-tidy-14"
 
 
