@@ -102,4 +102,17 @@ std::set<std::string> KnownFailures(Context& t);
 // Real controllers wait between their steps and limit their requests, so they get fewer trials in the same time.
 int Trials(Context& t, int simulated, int real);
 
+// Holds, releases or deletes the pod that `number` chooses. Any other `event` is a state for Stage::Report.
+inline void PlayPodEvent(Stage& stage, const Objects& pods, const std::string& event, int64_t number) {
+  if (event == "hold") {
+    stage.Hold(Choose(pods, number, IsActive));
+  } else if (event == "release") {
+    stage.Release(Choose(pods, number, IsTerminating));
+  } else if (event == "delete") {
+    stage.Delete(Choose(pods, number, IsActive));
+  } else {
+    stage.Report(Choose(pods, number, IsActive), event);
+  }
+}
+
 }  // namespace kp::conformance::workloads

@@ -157,14 +157,8 @@ class StatefulSetTrial {
       has_new_policy_ = true;
     } else if (what == "available") {
       stage_.Report(Choose(pods_, number, is_unavailable), what);
-    } else if (what == "hold") {
-      stage_.Hold(Choose(pods_, number, IsActive));
-    } else if (what == "release") {
-      stage_.Release(Choose(pods_, number, IsTerminating));
-    } else if (what == "delete") {
-      stage_.Delete(Choose(pods_, number, IsActive));
     } else {
-      stage_.Report(Choose(pods_, number, IsActive), what);
+      PlayPodEvent(stage_, pods_, what, number);
     }
     Settle();
   }
