@@ -20,6 +20,7 @@ kp_embed(conformance/engine kp::cli EmbeddedConfirmations conformance/releases/c
 kp_embed(conformance/engine kp::cli EmbeddedQuickSelection conformance/releases/quick.txt)
 
 kp_script_test(conformance/releases releases/matrix_test.py ARGUMENTS)
+kp_script_test(conformance/ledger ledger/ledger_test.py ARGUMENTS)
 kp_script_test(conformance/kubectl kubectl/kubectl_test.py BUSY TIMEOUT 900 COST 120)
 kp_script_test(conformance/by_hand kubectl/by_hand_test.py)
 kp_script_test(conformance/containers containers/compare.py TIMEOUT 600 ARGUMENTS ${KP_PROGRAM})

@@ -14,6 +14,8 @@ namespace kp::conformance {
 struct Rule {
   std::string_view words;
   std::string_view page;  // below https://kubernetes.io/docs/, with an anchor
+  // The IDs of the statements in conformance/ledger that are checked in full, separated by spaces.
+  std::string_view statements = "";
 };
 
 // The end of a trial whose result a rule forbids.

@@ -1,0 +1,110 @@
+"""The statements of the pages of kubernetes.io, from a checkout of the website's Markdown."""
+
+import fnmatch
+import html
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+from markdown_it import MarkdownIt
+from markdown_it.token import Token
+from sentences import Sentence, Statement, identified, split
+
+SHORTCODE = re.compile(r"\{\{[<%]\s*(/?\s*[\w-]+)(.*?)[>%]\}\}", re.DOTALL)
+INLINE_CODE = re.compile(r"\{\{<\s*highlight\b[^>]*hl_inline[^>]*>\}\}(.*?)\{\{<\s*/highlight\s*>\}\}", re.DOTALL)
+WITHOUT_PROSE = re.compile(
+    r"\A---\n.*?\n---\n|<!--.*?-->|<(style|script)\b.*?</\1>"
+    r"|\{\{[<%]\s*(highlight|mermaid|comment)\b.*?/\s*\2\s*[>%]\}\}"
+    r"|\{\{[<%]\s*tab\b[^}]*codelang.*?/\s*tab\s*[>%]\}\}", re.DOTALL)
+# These stand within a sentence, and the site replaces them with a value that changes with each release.
+VALUES = {"skew": "VERSION", "param": "VERSION", "relref": "link", "ref": "link"}
+HTML_BLOCK_END = re.compile(r"</(?:tr|p|li|caption|dd|div|h\d)>", re.IGNORECASE)
+
+
+def _expanded(shortcode: re.Match[str]) -> str:
+    name, text = shortcode[1], shortcode[2]
+    arguments = dict(re.findall(r'([\w-]+)="([^"]*)"', text))
+    words = VALUES.get(name, "")
+    if name == "glossary_tooltip":
+        words = arguments.get("text") or arguments.get("term_id", "")
+    elif name == "api-reference":
+        words = arguments.get("text") or arguments.get("page", "").rpartition("/")[2]
+    elif name == "heading":
+        words = text.strip(' "')
+    return words + _line_breaks(shortcode[0].replace(words, "") if "\n" in words else shortcode[0])
+
+
+def _line_breaks(text: str) -> str:
+    return "\n" * text.count("\n")
+
+
+def _plain(inline: Token) -> str:
+    parts = []
+    for child in inline.children or []:
+        if child.type == "text":
+            parts.append(child.content)
+        elif child.type == "code_inline":
+            parts.append(f"`{child.content}`")
+        elif child.type in ("softbreak", "hardbreak"):
+            parts.append("\n")
+        elif child.type == "html_inline":
+            parts.append("^" if child.content == "<sup>" else " " if child.content.startswith("<br") else "")
+    return "".join(parts)
+
+
+def _anchor(heading: str) -> str:
+    explicit = re.search(r"\{#([^}\s]+)\s*\}", heading)
+    return explicit[1] if explicit else re.sub(r"[^\w\- ]", "", heading.lower()).strip().replace(" ", "-")
+
+
+def _html_paragraphs(block: str) -> Iterator[tuple[int, str]]:
+    line = 0
+    for part in HTML_BLOCK_END.split(block):
+        cells = re.sub(r"</t[dh]>(?=\s*<t[dh])", " | ", re.sub(r"</?code>", "`", part))
+        yield line, html.unescape(re.sub(r"<[^>]*>", lambda tag: _line_breaks(tag[0]), cells))
+        line += part.count("\n")
+
+
+def _paragraphs(markdown: str) -> Iterator[Sentence]:
+    """A row of a table counts as one paragraph. Headings and blocks of code are no statements."""
+    markdown = INLINE_CODE.sub(lambda code: f"`{code[1]}`", markdown)
+    prose = SHORTCODE.sub(_expanded, WITHOUT_PROSE.sub(lambda part: _line_breaks(part[0]), markdown))
+    tokens = MarkdownIt("commonmark").enable("table").parse(prose)
+    section, line = "", 0
+    cells: list[str] = []
+    for before, token in zip([None, *tokens], tokens):
+        line = token.map[0] + 1 if token.map else line
+        parent = before.type if before and token.type == "inline" else ""
+        if parent == "heading_open":
+            section = _anchor(_plain(token))
+        elif parent == "paragraph_open":
+            yield Sentence(section, line, _plain(token))
+        elif parent == "td_open":
+            cells.append(_plain(token))
+        elif token.type == "tr_close":
+            yield Sentence(section, line, " | ".join(cells))
+            cells = []
+        elif token.type == "html_block":
+            yield from (Sentence(section, line + below, text) for below, text in _html_paragraphs(token.content))
+
+
+def statements_of_page(name: str, markdown: str) -> list[Statement]:
+    return identified((name, Sentence(paragraph.section, paragraph.line + below, text))
+                      for paragraph in _paragraphs(markdown) for below, text in split(paragraph.text))
+
+
+def read_pages(website: Path, patterns: list[str]) -> dict[str, list[Statement]]:
+    """Returns the statements of each page that matches a pattern, by its path below https://kubernetes.io/docs/."""
+    root = website / "content/en/docs"
+    if not root.is_dir():
+        raise ValueError(f"{website} is not a checkout of the website, because it has no directory content/en/docs")
+    pages = {}
+    for path in sorted(root.rglob("*.md")):
+        name = re.sub(r"(/_?index)?\.md$", "", path.relative_to(root).as_posix())
+        if not any(fnmatch.fnmatchcase(name, pattern) for pattern in patterns):
+            continue
+        try:
+            pages[name] = statements_of_page(name, path.read_text(encoding="utf-8-sig"))
+        except UnicodeDecodeError as error:
+            raise ValueError(f"{path} is not in UTF-8") from error
+    return {name: statements for name, statements in pages.items() if statements}
