@@ -85,8 +85,3 @@
   seen: "1.29.4 if a trial names a node that does not exist"
   reason: "scheduling ends with an internal error if a pod names a node that does not exist"
   link: https://github.com/kubernetes/kubernetes/pull/124559
-- id: properties/scheduling/pod-affinity
-  target: "1.34-1.37.2"
-  seen: "1.34.3 if a trial has such a term"
-  reason: "a namespaceSelector with NotIn or DoesNotExist also selects the namespaces that it excludes"
-  link: https://github.com/kubernetes/kubernetes/issues/141526

@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 
+#include "conformance/explanation.h"
 #include "conformance/known_deviations.h"
 #include "conformance/trials/contradictions.h"
 #include "conformance/trials/counterexample.h"
@@ -26,6 +27,7 @@ constexpr int kShrinkSeeds = 6;
 constexpr int kLeastShrinkTrials = 150;
 constexpr int kMostShrinkTrials = 600;
 constexpr Duration kShrinkTime = 90s;
+constexpr std::string_view kBundledPatch = ".0+kubeproof";
 constexpr std::string_view kDocs = "https://kubernetes.io/docs/";
 
 struct Failure {
@@ -155,6 +157,8 @@ class ModelRun {
       const auto response = t_.Raw("GET", "/version");
       const Result<Value> body = api::ParseJson(response.ok() ? response->body : "");
       version_ = body.ok() ? (*body)["gitVersion"].str() : "";
+      // The bundled cluster calls itself the first patch of its release, but has the fixes of later ones.
+      if (version_.ends_with(kBundledPatch)) version_.replace(version_.rfind('.'), std::string::npos, ".999");
     }
     return HasVersion(ContradictionNamed(contradiction).target, version_);
   }
@@ -203,9 +207,12 @@ class ModelRun {
     const Violation& violation = failure_->violation;
     std::string message = violation.what;
     if (!violation.rule.words.empty()) {
-      message += (violation.is_timeout ? " stays " : " is ") + violation.actual + ", but must be " +
-                 violation.expected + "\nrule: " + std::string(violation.rule.words) +
-                 "\nsource: " + std::string(kDocs) + std::string(violation.rule.page);
+      message += (violation.is_timeout ? " stays " : " is ") + violation.actual + ", but must be " + violation.expected;
+      const std::string rule(violation.rule.words);
+      // Large values are printed on several lines, and the first line must make sense alone.
+      message = WithoutRawJson(message) == message ? message + "\nrule: " + rule
+                                                   : "this rule does not hold: " + rule + "\n" + message;
+      message += "\nsource: " + std::string(kDocs) + std::string(violation.rule.page);
     }
     message += "\n" + shrinking;
     reports::Exploration& exploration = t_.exploration();

@@ -79,6 +79,32 @@ TEST_F(Models, AFailureIsShrunkToTheSmallestManifests) {
   EXPECT_EQ((*manifests)[1]["data"]["number"], Value("7"));
 }
 
+TEST_F(Models, TheFirstLineOfAFailureIsWholeEvenWithALargeValue) {
+  const reports::TestResult result = Run(Checking([](Trial& t, const Value&) {
+    t.Equal(kNoSevens, "the object", Obj({{"a", std::string(200, 'a')}, {"b", 7}}), nullptr);
+  }));
+  EXPECT_THAT(result.message, testing::StartsWith("this rule does not hold: No number is 7 or more.\nthe object is"));
+}
+
+// Half of the trials meet the contradiction.
+Model Contradicted(const char* name) {
+  return Checking([name](Trial& t, const Value& input) {
+    Agree(t, input);
+    t.Equal(kNoSevens, "the parity", input.size() % 2, 0, name);
+  });
+}
+
+TEST_F(Models, AKnownContradictionIsCountedUnlessTheRunIsStrict) {
+  const reports::TestResult result = Run(Contradicted("aggregation-keeps-manual-rules"));
+  EXPECT_EQ(result.outcome, Outcome::kPass);
+  EXPECT_TRUE(result.exploration.contradictions.contains("aggregation-keeps-manual-rules"));
+  EXPECT_EQ(Run(Contradicted("aggregation-keeps-manual-rules"), 1, false).outcome, Outcome::kFail);
+}
+
+TEST_F(Models, AContradictionThatAPatchReleaseHasFixedFailsTheBundledCluster) {
+  EXPECT_EQ(Run(Contradicted("affinity-selects-excluded-namespaces")).outcome, Outcome::kFail);
+}
+
 TEST_F(Models, TheInputsDependOnlyOnTheSeed) {
   const auto inputs_of = [&](uint64_t seed) {
     std::vector<Value> inputs;

@@ -81,6 +81,16 @@
   observed: The pod is also exempt, and goes to any zone, if a matching pod is on a node without the topology key.
   proposal: Say that only pods on nodes with the topology key are considered.
 
+- name: affinity-selects-excluded-namespaces
+  model: properties/scheduling/pod-affinity
+  target: "1.34-1.37.2"
+  seen: "1.34.3"
+  page: concepts/scheduling-eviction/assign-pod-node/#namespace-selector
+  documented: A term applies to the namespaces that its namespaceSelector selects.
+  observed: A namespaceSelector with NotIn or DoesNotExist also selects the namespaces that it excludes.
+  proposal: Upgrade to 1.37.3, which has the fix.
+  link: https://github.com/kubernetes/kubernetes/issues/141526
+
 - name: node-affinity-compares-the-other-way
   model: properties/scheduling/node-selection
   target: "1.29-"

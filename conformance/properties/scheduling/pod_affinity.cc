@@ -1,6 +1,7 @@
 // Inter-pod affinity and anti-affinity.
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 #include "conformance/properties/scheduling/matching.h"
 #include "conformance/properties/scheduling/stage.h"
@@ -30,6 +31,8 @@ constexpr Rule kValid{
     "A term has a topologyKey, and a weight is between 1 and 100. matchLabelKeys and mismatchLabelKeys need a "
     "labelSelector, and share no key with it.",
     kReference};
+
+constexpr char kSelectsExcluded[] = "affinity-selects-excluded-namespaces";
 
 constexpr char kNodes[] = R"([
   {labels: {$W/zone: a, $W/rack: a}}, {labels: {$W/zone: a, $W/rack: b}}, {labels: {$W/zone: b, $W/rack: a}},
@@ -127,15 +130,18 @@ struct Neighbourhood {
   const Stage& stage;
   std::string other_namespace;
   Value pod;
+  // The wrong reading of kSelectsExcluded, in which the terms of `pod` also try their selector on no labels.
+  bool forgets_namespace_labels = false;
 
   // Whether a term of the pod `owner` selects the pod `other`.
   bool Finds(const Value& owner, const Value& term, const Value& other) const {
     const Value& ns = other["namespace"];
     const Value ns_labels = ns.AsString() == other_namespace ? Yaml("{kubeproof.test/team: blue}") : Value();
-    const bool is_in_scope =
-        term["namespaces"].empty() && !term.Has("namespaceSelector")
-            ? ns == owner["namespace"]
-            : std::ranges::count(term["namespaces"].items(), ns) > 0 || Selects(term["namespaceSelector"], ns_labels);
+    const bool is_selected = Selects(term["namespaceSelector"], ns_labels) ||
+                             (forgets_namespace_labels && &owner == &pod && Selects(term["namespaceSelector"], {}));
+    const bool is_in_scope = term["namespaces"].empty() && !term.Has("namespaceSelector")
+                                 ? ns == owner["namespace"]
+                                 : std::ranges::count(term["namespaces"].items(), ns) > 0 || is_selected;
     return is_in_scope && Selects(MergedSelector(term, owner["firstLabels"]), other["labels"]);
   }
 
@@ -231,6 +237,30 @@ struct Neighbourhood {
   }
 };
 
+bool DependsOnNamespaceLabels(const Neighbourhood& right) {
+  Neighbourhood wrong = right;
+  wrong.forgets_namespace_labels = true;
+  const auto view = [](const Neighbourhood& around, const Value& node) {
+    const std::optional<Verdict> verdict = around.Judge(node);
+    return std::tuple(verdict && verdict->is_allowed, verdict ? verdict->contradiction : "silent", around.Sums(node));
+  };
+  return std::ranges::any_of(right.stage.nodes(),
+                             [&](const Value& node) { return view(right, node) != view(wrong, node); });
+}
+
+void Place(Stage& stage, const Value& pod, const Neighbourhood& around) {
+  const bool may_meet_regression = DependsOnNamespaceLabels(around);
+  try {
+    stage.Place(
+        pod, [&](const Value& node) { return around.Judge(node); }, around.Order());
+  } catch (Violation& violation) {
+    if (may_meet_regression && violation.contradiction.empty() && !violation.is_timeout) {
+      violation.contradiction = kSelectsExcluded;
+    }
+    throw;
+  }
+}
+
 }  // namespace
 
 BEHAVIOUR("properties/scheduling/pod-affinity") {
@@ -249,10 +279,8 @@ BEHAVIOUR("properties/scheduling/pod-affinity") {
         stage.Refuse(pod, kValid, *flaw);
         continue;
       }
-      const Neighbourhood around{stage, world.other_namespace,
-                                 pod.With("namespace", trial.ns()).With("firstLabels", pod["labels"])};
-      stage.Place(
-          pod, [&](const Value& node) { return around.Judge(node); }, around.Order());
+      Place(stage, pod,
+            {stage, world.other_namespace, pod.With("namespace", trial.ns()).With("firstLabels", pod["labels"])});
     }
   };
   CheckOnStage(
