@@ -38,7 +38,7 @@ def read_fields(path: Path) -> dict[str, list[Statement]]:
         definitions = json.loads(path.read_bytes())["definitions"]
     except (ValueError, KeyError, TypeError) as error:
         raise ValueError(f"{path} is not the JSON that an API server serves at /openapi/v2") from error
-    groups = collections.defaultdict(list)
+    groups: dict[str, list[tuple[str, Sentence]]] = collections.defaultdict(list)
     for group, field, description in _descriptions(definitions):
         groups[f"api/{group}"] += [(f"{group}.{field}", Sentence(field, 0, text)) for text in _sentences(description)]
     return {name: identified(sentences) for name, sentences in groups.items() if sentences}

@@ -18,15 +18,16 @@ WITHOUT_PROSE = re.compile(
     r"|\{\{[<%]\s*tab\b[^}]*codelang.*?/\s*tab\s*[>%]\}\}", re.DOTALL)
 # These stand within a sentence, and the site replaces them with a value that changes with each release.
 VALUES = {"skew": "VERSION", "param": "VERSION", "relref": "link", "ref": "link"}
+HTML_TAG = re.compile(r"<[^>]*>")
 HTML_BLOCK_END = re.compile(r"</(?:tr|p|li|caption|dd|div|h\d)>", re.IGNORECASE)
 
 
 def _expanded(shortcode: re.Match[str]) -> str:
     name, text = shortcode[1], shortcode[2]
-    arguments = dict(re.findall(r'([\w-]+)="([^"]*)"', text))
+    arguments: dict[str, str] = dict(re.findall(r'([\w-]+)="([^"]*)"', text))
     words = VALUES.get(name, "")
     if name == "glossary_tooltip":
-        words = arguments.get("text") or arguments.get("term_id", "")
+        words = arguments.get("text", arguments.get("term_id", ""))
     elif name == "api-reference":
         words = arguments.get("text") or arguments.get("page", "").rpartition("/")[2]
     elif name == "heading":
@@ -36,6 +37,11 @@ def _expanded(shortcode: re.Match[str]) -> str:
 
 def _line_breaks(text: str) -> str:
     return "\n" * text.count("\n")
+
+
+def _blanked(pattern: re.Pattern[str], text: str) -> str:
+    """Removes each match, but keeps its line breaks."""
+    return pattern.sub(lambda match: _line_breaks(match[0]), text)
 
 
 def _plain(inline: Token) -> str:
@@ -61,14 +67,14 @@ def _html_paragraphs(block: str) -> Iterator[tuple[int, str]]:
     line = 0
     for part in HTML_BLOCK_END.split(block):
         cells = re.sub(r"</t[dh]>(?=\s*<t[dh])", " | ", re.sub(r"</?code>", "`", part))
-        yield line, html.unescape(re.sub(r"<[^>]*>", lambda tag: _line_breaks(tag[0]), cells))
+        yield line, html.unescape(_blanked(HTML_TAG, cells))
         line += part.count("\n")
 
 
 def _paragraphs(markdown: str) -> Iterator[Sentence]:
     """A row of a table counts as one paragraph. Headings and blocks of code are no statements."""
     markdown = INLINE_CODE.sub(lambda code: f"`{code[1]}`", markdown)
-    prose = SHORTCODE.sub(_expanded, WITHOUT_PROSE.sub(lambda part: _line_breaks(part[0]), markdown))
+    prose = SHORTCODE.sub(_expanded, _blanked(WITHOUT_PROSE, markdown))
     tokens = MarkdownIt("commonmark").enable("table").parse(prose)
     section, line = "", 0
     cells: list[str] = []
