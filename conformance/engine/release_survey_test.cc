@@ -19,6 +19,8 @@ TEST(ClusterRelease, IsTheServedOneAndKeepsTheVersionOfTheBinary) {
   EXPECT_EQ(release.served(), 32);
   EXPECT_EQ(release.version(), "1.34.3");
   EXPECT_EQ(conformance::ServedRelease("v1.33.2+k3s1 at host:6443"), 33);
+  EXPECT_EQ(conformance::ServedRelease("kube-apiserver v1.33.4; the rest: v1.33.0 of kubeproof, local processes"), 33);
+  EXPECT_EQ(conformance::ServedRelease("kubeproof, local processes"), std::nullopt);
 }
 
 TEST(ClusterRelease, JudgesEveryReleaseForWhichKnownBugsAreListed) {
