@@ -96,18 +96,20 @@ class ModelHunt {
     return Arguments{"--experiment", campaign_.directory().path() + "/" + file};
   }
 
-  // A batch has some models of one seed. It is small where each test starts a cluster of real processes.
+  // A batch has some models of one seed. It is small where each test starts a cluster of real processes, as it does
+  // under faults. The first seed therefore runs there without faults, so that a hunt reaches every model.
   Status RunBatch() {
     const bool is_slow = wanted_.backend != "sim" && !wanted_.no_faults;
-    const size_t size = static_cast<size_t>(Cores()) * (is_slow ? 1 : 4);
     const size_t pass = static_cast<size_t>(progress_.model_tests) / models_.size();
+    const bool is_survey = is_slow && pass == 0 && wanted_.rounds != 1;
+    const size_t size = is_survey ? models_.size() : static_cast<size_t>(Cores()) * (is_slow ? 1 : 4);
     const size_t from = static_cast<size_t>(progress_.model_tests) % models_.size();
     const size_t until = std::min(from + size, models_.size());
     Arguments ids;
     for (size_t i = from; i < until; ++i) {
       if (!state_.found.contains(models_[i])) ids.push_back(models_[i]);
     }
-    Result<Arguments> flags = FaultFlags(pass + from / size);
+    Result<Arguments> flags = is_survey ? Arguments() : FaultFlags(pass + from / size);
     if (!flags.ok()) return flags.status();
     const std::string seed = std::to_string(static_cast<size_t>(wanted_.seed) + pass);
     flags->insert(flags->end(), {"--backend", wanted_.backend, "--seed", seed});
