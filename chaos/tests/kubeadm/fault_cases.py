@@ -108,7 +108,7 @@ def check_coverage(cluster: Cluster) -> None:
     stage = stage_of(cluster)
     table = output_of(cluster.program, "chaos", "faults").partition("\n\n")[0]
     claimed = {words[0] for words in map(str.split, table.splitlines()[1:]) if words[3] != "-"}
-    assert not (different := claimed ^ {*POD, *api_cases.CASES, *object_cases.CASES, *STORAGE_FAULTS}), different
+    assert not (different := claimed ^ {*POD, *api_cases.CASES, *object_cases.FAULTS, *STORAGE_FAULTS}), different
     # In a new cluster, the mirror pod appears later than the store itself.
     wait_until("the store's pod runs", lambda: "Running" in cluster.kubectl("get", "pods", "-n", "kube-system", "-l",
                                                                             "component=etcd"))

@@ -145,5 +145,6 @@ def check_guarded_data(cluster: Cluster) -> None:
 
 CASES: dict[str, Case] = {name: functools.partial(check_fault, name) for name in ROWS}
 CASES["delete-object"] = check_deleted_object
+FAULTS = set(CASES)
 CASES["reverted-secret"] = check_reverted_secret
 CASES["guarded-data"] = check_guarded_data
