@@ -38,6 +38,10 @@ std::string PropertyPath(const std::string& path, std::string_view name) {
 FieldCauses CheckDefault(const SchemaNode& node, const std::string& place) {
   const Value& usual = node.schema["default"];
   FieldCauses causes = CheckValue(node, usual, Value(), place);
+  for (const char* field : {"apiVersion", "kind"}) {
+    if (node.is_resource && usual.is_object() && !usual.Has(field))
+      causes.push_back(api::RequiredCause(ChildPath(place, field), "must not be empty"));
+  }
   if (causes.empty()) causes = CheckRules(node, usual, Value(), place).causes;
   return causes.empty() ? CheckRules(node, usual, usual, place).causes : causes;
 }
@@ -49,6 +53,7 @@ void CheckDefaults(const SchemaNode& node, const std::string& path, bool is_prun
     const std::string place = ChildPath(path, "default");
     api::DecodeReport report;
     if (is_pruned) Pruned(node, usual, report);
+    if (PrunedOutsideMetadata(node, usual) == usual) report.unknown_fields.clear();
     if (!report.unknown_fields.empty())
       causes.push_back(api::InvalidCause(place, usual, "must not have unknown fields"));
     Append(causes, CheckDefault(node, place));

@@ -149,4 +149,6 @@ Value Pruned(const SchemaNode& node, const Value& value, DecodeReport& report) {
   return Pruning(&report).Of(node, value);
 }
 
+Value PrunedOutsideMetadata(const SchemaNode& node, const Value& value) { return Pruning(nullptr).Of(node, value); }
+
 }  // namespace kp::custom

@@ -16,5 +16,7 @@ const SchemaNode& RootOf(const api::CustomSchema& schema);
 
 // Without the fields that `node` does not know, which are reported.
 api::Value Pruned(const SchemaNode& node, const api::Value& value, api::DecodeReport& report);
+// The same, but the metadata of resources keep their unknown fields.
+api::Value PrunedOutsideMetadata(const SchemaNode& node, const api::Value& value);
 
 }  // namespace kp::custom

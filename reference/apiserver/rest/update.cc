@@ -215,6 +215,8 @@ ApiResult<Value> AdmittedChange(const HookContext& context, const api::Kind& kin
   if (hooks.prepare_status && target.status) built = hooks.prepare_status(context, built, old);
   if (target.part != nullptr && target.part->prepare) built = target.part->prepare(context, built, old);
   built = WithDefaults(kind, built);
+  // The stored parts of a custom object have the defaults of the storage version, and not those of the request's.
+  if (target.status && api::CustomMessageOf(kind) != nullptr) built = api::TakeStatus(kind, built, old);
   if (hooks.admit_update && target.object()) {
     ApiResult<Value> admitted = hooks.admit_update(context, built, old);
     if (!admitted.ok()) return admitted;
