@@ -1,7 +1,7 @@
 # Bugs that releases of the upstream API server have had.
 - name: cel-cidr-contains-only-its-first-subnets
   breaks: containsCIDR is false for a subnet that starts later than the range
-  by: [api/custom/rules-find-subnets-in-a-cidr]
+  by: [api/custom/rules-find-subnets-in-a-cidr, properties/api/cel-expressions]
   in: reference/cel/library/addresses.cc
   replace: Masked(inner.address.bytes(), range.bits)
   with: Masked(inner.address.bytes(), inner.bits)

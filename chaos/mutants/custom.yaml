@@ -26,7 +26,7 @@
   with: custom::CheckRules(root, object, Value(), "", release)
 - name: custom-status-comes-with-the-object
   breaks: a write to the object changes its status
-  by: [api/custom/parts-are-written-on-their-own]
+  by: [api/custom/parts-are-written-on-their-own, properties/api/custom-subresources]
   in: reference/custom/custom_kind.cc
   replace: field.status_only = has_status && field.name == "status";
   with: field.status_only = false;
@@ -72,7 +72,7 @@
   with: (void)path;
 - name: custom-versions-stay-served
   breaks: a version is served although its definition says otherwise
-  by: [api/custom/versions-come-and-go]
+  by: [api/custom/versions-come-and-go, properties/api/definition-changes]
   in: reference/custom/custom_kind.cc
   replace: kind.served = version["served"].AsBool();
 - name: custom-schemas-need-no-structure
@@ -83,7 +83,7 @@
   with: 'unsound;'
 - name: custom-defaults-are-not-checked
   breaks: a default may break its own schema
-  by: [api/custom/defaults-must-be-valid]
+  by: [api/custom/defaults-must-be-valid, properties/api/custom-resource-definitions]
   in: reference/custom/schema_check.cc
   replace: 'if (unsound.empty()) CheckDefaults(*root, path, true, unsound);'
 - name: custom-rules-have-no-types

@@ -20,7 +20,7 @@
   level: must
   source: ["https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema"]
   given: a CRD with a generated structural schema
-  when: custom resources with any values are created
+  when: custom resources with any values are created, or their spec or status is updated
   then: they are pruned and defaulted as the schema says, and accepted exactly if they then satisfy it
   runs_on: [sim, process, remote]
 
@@ -40,6 +40,42 @@
   given: a stored custom resource that may violate a generated schema
   when: any part of it is changed
   then: the update is accepted exactly if it leaves each invalid part unchanged
+  runs_on: [sim, process, remote]
+
+- id: properties/api/cel-expressions
+  level: must
+  source: ["https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-cel-libraries"]
+  since: "1.30"
+  given: a CRD whose rules call the functions of CEL and of its libraries
+  when: custom resources supply ordinary, extreme and invalid arguments
+  then: each function has its documented result, or fails as documented
+  runs_on: [sim, process, remote]
+
+- id: properties/api/custom-resource-definitions
+  level: must
+  source: ["https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema"]
+  since: "1.31"
+  given: allowed and forbidden schemas at any depth, and other settings of a CRD
+  when: a CRD with them is created or updated
+  then: it is accepted exactly if the documentation allows them, and gets its defaults
+  runs_on: [sim, process, remote]
+
+- id: properties/api/custom-subresources
+  level: must
+  source: ["https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#subresources"]
+  since: "1.30"
+  given: a CRD whose versions have different subresources
+  when: a custom resource, its status and its scale are written in any order
+  then: each write changes only its own part, is validated, and counts in the generation as documented
+  runs_on: [sim, process, remote]
+
+- id: properties/api/definition-changes
+  level: must
+  source: ["https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#advanced-topics"]
+  since: "1.31"
+  given: a CRD that has an object
+  when: its settings are changed one at a time, and it is deleted and created again
+  then: each change takes effect, and the new CRD has no objects
   runs_on: [sim, process, remote]
 
 - id: properties/api/patches

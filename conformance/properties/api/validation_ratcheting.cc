@@ -1,9 +1,10 @@
-// Updates of custom resources that are already invalid. The version v1 accepts any spec, and v2 has the schema.
+// Updates of custom resources that are already invalid. The version v1 accepts any spec and status, and v2 has the
+// schema.
 #include <algorithm>
-#include <map>
+#include <optional>
 
 #include "conformance/behaviours/api/custom.h"
-#include "conformance/properties/api/postponed.h"
+#include "conformance/properties/api/batch.h"
 #include "conformance/properties/api/schemas.h"
 #include "conformance/trials/model.h"
 #include "reference/api/codecs/json.h"
@@ -14,13 +15,12 @@ namespace {
 constexpr std::string_view kRatchetingPage =
     "tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-ratcheting";
 constexpr Rule kRatchet{"An update is accepted exactly if it leaves each invalid part of its result unchanged.",
-                        kRatchetingPage};
+                        kRatchetingPage, "fa53d0c063"};
 constexpr Rule kNoRatchet{
     "Violations of required, allOf, anyOf, oneOf, not and the list type are errors even in unchanged parts.",
     kRatchetingPage};
 
 constexpr int kRatchetedProperties = 120;
-constexpr int kMostOfOneOutcome = 4;  // in a trial, which leaves requests for the rare outcome "ratcheted"
 
 // Changes some parts, but no key of an item.
 Value DrawEdit(Draw& draw, const Value& schema, const Value& old) {
@@ -38,22 +38,29 @@ Value DrawEdit(Draw& draw, const Value& schema, const Value& old) {
   for (size_t i = 0; i < old.items().size(); ++i)
     value = value.WithItem(i, edit(std::to_string(i), schema["items"], old[i]));
   if (old.is_array() && way == 4) return value.Append(fresh("item", schema["items"]));
+  if (old.is_array() && way == 3) {
+    std::vector<Value> items(value.items().begin(), value.items().end());
+    std::ranges::reverse(items);
+    return Value::Array(std::move(items)).Append(fresh("item", schema["items"]));
+  }
   if (old.is_array() && way == 5) return Value::Array(std::vector(old.items().begin() + 1, old.items().end()));
   for (const char* key : {"a", "b"}) {
     const Value& member = schema.Has("properties") ? schema["properties"][key] : schema["additionalProperties"];
     if (old.is_object() && !member.is_null()) value = value.With(key, edit(key, member, old[key]));
   }
+  if (old.is_object() && way == 5) return value.Without(draw.Between("removed", 0, 1) == 0 ? "a" : "b");
   return value;
 }
 
 Value DrawUpdates(Draw& draw, const Value& properties) {
-  return draw.List("fields", 1, 140, [&](Draw& inner) {
+  const Value fields = draw.List("fields", 1, 140, [&](Draw& inner) {
     const std::string name = "p" + std::to_string(inner.Between("property", 0, kRatchetedProperties - 1));
     const Value& schema = properties[name];
     const Value old = schemas::Normalized(schema, schemas::DrawValue(inner, schema));
     const Value edited = inner.One("edit", [&](Draw& edit) { return DrawEdit(edit, schema, old); });
     return Obj({{"name", name}, {"old", old}, {"new", schemas::Normalized(schema, edited)}});
   });
+  return Obj({{"stanza", draw.Pick("stanza", {"spec", "spec", "status"})}, {"fields", fields}});
 }
 
 bool IsNeverRatcheted(const schemas::Flaw& flaw) {
@@ -71,8 +78,9 @@ bool IsUnclear(const schemas::Flaw& flaw) {
 
 // Whether the flawed part has a field without a schema.
 bool HasUnknownField(const schemas::Flaw& flaw) {
-  const std::string json = api::ToJson(flaw.value);
-  return json.find("\"z\":") != std::string::npos || json.find("\"kind\":") != std::string::npos;
+  const std::string json = api::ToJson(flaw.list.is_null() ? flaw.value : flaw.list);
+  return std::ranges::any_of(std::vector{"\"z\":", "\"kind\":", "\"metadata\":", "\"apiVersion\":"},
+                             [&](const char* key) { return json.find(key) != std::string::npos; });
 }
 
 struct StoredSpec {
@@ -104,17 +112,34 @@ bool HasDuplicates(const std::vector<schemas::Flaw>& flaws) {
   return std::ranges::count(flaws, "x-kubernetes-list-type", &schemas::Flaw::keyword) > 0;
 }
 
+// The flaws of the new value that the old one lacks. Nothing if the text leaves the verdict open.
+std::optional<std::vector<schemas::Flaw>> AddedFlaws(const Value& schema, const Value& field) {
+  const std::vector<schemas::Flaw> old = schemas::FlawsOf(schema, field["old"]);
+  std::vector<schemas::Flaw> added;
+  bool is_unclear = false;
+  for (const schemas::Flaw& flaw : schemas::FlawsOf(schema, field["new"])) {
+    if (std::ranges::count(old, flaw) > 0) continue;
+    // An item without a key may count as changed when its list changes.
+    const bool has_moved = std::ranges::any_of(old, [&](const schemas::Flaw& earlier) {
+      return earlier.path == flaw.path && earlier.keyword == flaw.keyword && earlier.value == flaw.value;
+    });
+    is_unclear |= has_moved;
+    if (!has_moved) added.push_back(flaw);
+  }
+  return added.empty() && is_unclear ? std::nullopt : std::optional(added);
+}
+
 void CheckUpdates(Trial& t, const things::OwnKind& kind, const Value& properties, const Value& input) {
-  const StoredSpec stored = SpecToStore(properties, input);
-  t.MustCreate(kind.resource, kind.Object(t.Name("a"), "{}").With("spec", stored.spec));
-  const auto verdict = [&](const Value& patch) {
-    const client::Resource strict{kind.resource.group, "v2", kind.resource.plural};
-    const Context::ApiResult result =
-        t.Patch(strict, t.Name("a"), client::PatchType::kJson, patch, "", {.dry_run = true});
-    return result.ok() ? "accepted" : result.error().code() == 422 ? "invalid" : result.error().ToString();
+  const StoredSpec stored = SpecToStore(properties, input["fields"]);
+  const std::string stanza = input["stanza"].str();
+  t.MustCreate(kind.resource, kind.Object(t.Name("a"), "{}").With(stanza, stored.spec));
+  const auto send = [&](const Value& changes) {
+    Value value = stored.spec;
+    for (const api::Member& change : changes.members()) value = value.With(change.key.text(), change.value);
+    return schemas::TryStanza(t, {kind.resource.group, "v2", kind.resource.plural}, t.Name("a"), stanza, value);
   };
   Postponed postponed;
-  const std::string unrelated = verdict(Yaml("[{op: add, path: /spec/other, value: 1}]"));
+  const std::string unrelated = VerdictOn(send(Yaml("{other: 1}")));
   const bool is_forbidden = std::ranges::any_of(stored.stuck, IsNeverRatcheted);
   const bool is_known = !stored.stuck.empty() && (unrelated == "accepted" || unrelated == "invalid");
   postponed.Check([&] {
@@ -124,30 +149,23 @@ void CheckUpdates(Trial& t, const things::OwnKind& kind, const Value& properties
             : is_forbidden ? "ratcheting-has-no-exceptions"
                            : "unknown-fields-prevent-ratcheting");
   });
-  std::map<std::string, int> counts;
+  if (unrelated != "accepted") return postponed.Finish();
+  Batch batch{kRatchet, send, [&](const Batch::Case& each) {
+                return "with the schema " + api::ToJson(properties[each.name]) + ", the change in the " + stanza +
+                       " from " + api::ToJson(stored.spec[each.name]) + " to " + api::ToJson(each.value);
+              }};
   for (const Value& field : stored.editable) {
     const std::string name = field["name"].str();
-    const std::vector<schemas::Flaw> old = schemas::FlawsOf(properties[name], field["old"]);
-    std::vector<schemas::Flaw> added = schemas::FlawsOf(properties[name], field["new"]);
-    const bool is_valid = added.empty();
-    // An item without a key may count as changed when its list changes.
-    const bool is_unclear =
-        std::ranges::any_of(added, [](const schemas::Flaw& flaw) { return flaw.path.find("[]") != std::string::npos; });
-    std::erase_if(added, [&](const schemas::Flaw& flaw) { return std::ranges::count(old, flaw) > 0; });
-    if (field["old"] == field["new"] || (added.empty() && (!stored.stuck.empty() || is_unclear))) continue;
-    const std::string outcome = !added.empty() ? "rejected" : is_valid ? "valid" : "ratcheted";
-    if (++counts[outcome] > kMostOfOneOutcome) continue;
-    const std::string actual =
-        verdict(Arr({Obj({{"op", "replace"}, {"path", "/spec/" + name}, {"value", field["new"]}})}));
-    const bool is_excused = HasDuplicates(stored.stuck) && HasDuplicates(added) && actual == "accepted";
-    postponed.Check([&] {
-      t.Equal(kRatchet,
-              "with the schema " + api::ToJson(properties[name]) + ", the change from " + api::ToJson(field["old"]) +
-                  " to " + api::ToJson(field["new"]),
-              actual, added.empty() ? "accepted" : "invalid", is_excused ? "one-duplicate-allows-all-others" : "");
-    });
-    t.Saw(outcome);
+    const std::optional<std::vector<schemas::Flaw>> added = AddedFlaws(properties[name], field);
+    if (field["old"] == field["new"] || !added) continue;
+    // The model of schemas has the contradiction about embedded resources in a status.
+    if (stanza == "status" && std::ranges::count(*added, "x-kubernetes-embedded-resource", &schemas::Flaw::keyword) > 0)
+      continue;
+    const bool is_excused = HasDuplicates(stored.stuck) && HasDuplicates(*added);
+    batch.Add({name, field["new"], added->empty(), is_excused ? "one-duplicate-allows-all-others" : ""});
+    if (added->empty() && !schemas::FlawsOf(properties[name], field["new"]).empty()) t.Saw("ratcheted");
   }
+  batch.Judge(t, postponed);
   postponed.Finish();
 }
 
@@ -155,13 +173,12 @@ void CheckUpdates(Trial& t, const things::OwnKind& kind, const Value& properties
 
 BEHAVIOUR("properties/api/validation-ratcheting") {
   const Value properties = schemas::DrawProperties(t, kRatchetedProperties).With("other", Yaml("{type: integer}"));
-  const things::OwnKind kind =
-      things::Define(t, Arr({things::VersionWith("{type: object, x-kubernetes-preserve-unknown-fields: true}"),
-                             schemas::VersionFor("v2", properties).With("storage", false)}));
+  const things::OwnKind kind = things::Define(
+      t, Arr({schemas::LaxVersion(), schemas::VersionWithStatus("v2", properties).With("storage", false)}));
   CheckModel(t, {.generate = [&](Draw& draw) { return DrawUpdates(draw, properties); },
                  .check = [&](Trial& trial, const Value& input) { CheckUpdates(trial, kind, properties, input); },
-                 .outcomes = {"rejected", "valid", "ratcheted"},
-                 .trials = 80});
+                 .outcomes = {"invalid", "accepted", "ratcheted"},
+                 .trials = 60});
 }
 
 }  // namespace kp::conformance
