@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -12,6 +13,7 @@
 #include "reference/apiserver/apply/typed_check.h"
 #include "reference/apiserver/apply/typed_fields.h"
 #include "reference/apiserver/apply/typed_merge.h"
+#include "reference/apiserver/apply/typed_place.h"
 #include "reference/base/strings.h"
 
 namespace kp::apiserver {
@@ -75,6 +77,33 @@ FieldChanges Changes(const FieldWriter& writer, const Value& old, const Value& n
 
 const api::Kind& KindOf(const FieldWriter& writer, const ManagerEntry& entry) {
   return writer.convert ? KindInVersion(*writer.kind, entry.api_version) : *writer.kind;
+}
+
+// `fields`, in which the parts of each atomic value are replaced by that value.
+Value InPresentTopology(const Place& place, const Value& fields) {
+  if (fields.empty()) return fields;
+  if (place.form == Place::Form::kWhole) return Value::EmptyObject();
+  Value result = fields;
+  for (const Member& member : fields.members()) {
+    const std::string_view name = member.key.text();
+    if (member.value.empty() || name.size() < 2) continue;
+    const std::optional<Place> below = place.form == Place::Form::kStruct
+                                           ? Place::OfMember(*place.message, name.substr(2))
+                                           : Place::ElementOf(*place.field);
+    const Value now = below ? InPresentTopology(*below, member.value) : member.value;
+    if (!now.SameNode(member.value)) result = result.With(name, now);
+  }
+  return result;
+}
+
+// An edit of a CRD can make a value atomic, which then belongs to the managers of its parts. Source: "Compatibility
+// across topology changes" in https://kubernetes.io/docs/reference/using-api/server-side-apply/.
+ManagerEntries PresentManagers(const FieldWriter& writer, const Value& managers) {
+  ManagerEntries entries = ReadManagers(managers);
+  if (api::CustomMessageOf(*writer.kind) == nullptr) return entries;
+  for (ManagerEntry& entry : entries)
+    entry.fields = InPresentTopology(Place::Root(*KindOf(writer, entry).message), entry.fields);
+  return entries;
 }
 
 // What a write changes, as each manager sees it in its own version.
@@ -214,7 +243,7 @@ ApiResult<Applied> ApplyConfiguration(const FieldWriter& writer, const Value& li
                                       bool force, const Decode& decode) {
   if (ApiStatus status = CheckTypes(writer, configuration); !status.ok()) return status;
   const api::Message& type = *writer.kind->message;
-  ManagerEntries entries = ReadManagers(live["metadata"]["managedFields"]);
+  ManagerEntries entries = PresentManagers(writer, live["metadata"]["managedFields"]);
   if (entries.empty()) {
     entries.push_back({.manager = "before-first-apply",
                        .operation = std::string(kUpdateOperation),
@@ -260,7 +289,7 @@ Value TrackUpdate(const FieldWriter& writer, const Value& live, const Value& req
   if (nobody && !live.is_null()) return {};
   const FieldChanges changes = Changes(writer, live, requested);
   if (told == Told::kNothing && changes.written.is_null() && changes.removed.is_null()) return held;
-  ManagerEntries entries = nobody ? ManagerEntries() : ReadManagers(told == Told::kManagers ? sent : held);
+  ManagerEntries entries = nobody ? ManagerEntries() : PresentManagers(writer, told == Told::kManagers ? sent : held);
   VersionedChanges versioned(writer, changes);
   // As upstream's UpdateNoErrors: a conversion that fails here does not fail the write.
   if (!versioned.Compare(entries, live, requested).ok()) return held;
