@@ -190,6 +190,17 @@ Owners Classify(const ClusterView& view, const MetadataView& object, Plan& plan)
   return owners;
 }
 
+void ReportOwnersInOtherNamespaces(const ClusterView& view, const MetadataView& object, Plan& plan) {
+  for (const OwnerReference& reference : object.OwnerReferences()) {
+    const ClusterView::Place* place = view.Find(reference.uid);
+    if (place == nullptr || !place->resource.namespaced) continue;
+    if (MetadataView(view.Get(place->resource, place->key)).Namespace() == object.Namespace()) continue;
+    plan.Record(object.object(), "Warning", "OwnerRefInvalidNamespace",
+                "ownerRef [" + reference.api_version + "/" + reference.kind + ", name: " + reference.name + ", uid: " +
+                    reference.uid + "] does not exist in namespace \"" + std::string(object.Namespace()) + "\"");
+  }
+}
+
 class GarbageCollector : public Controller {
  public:
   std::string_view name() const override { return "garbage-collector"; }
@@ -263,6 +274,7 @@ class GarbageCollector : public Controller {
 
   static Plan FollowOwners(const ClusterView& view, const client::Resource& resource, const MetadataView& object) {
     Plan plan;
+    ReportOwnersInOtherNamespaces(view, object, plan);
     Owners owners = Classify(view, object, plan);
     if (owners.solid) {
       std::set<std::string> drop = owners.gone;

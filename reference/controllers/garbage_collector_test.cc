@@ -129,6 +129,15 @@ TEST_F(GarbageCollectorTest, OwnersThatItCannotJudgeKeepTheirDependents) {
   EXPECT_TRUE(Look("leaf").empty()) << "until it is gone";
 }
 
+TEST_F(GarbageCollectorTest, ReportsAnOwnerInAnotherNamespace) {
+  Put(kConfigMaps, Named("owner").With({"metadata", "namespace"}, "other"));
+  Put(kSecrets, Named("leaf", Arr({OwnerTo("owner")})));
+  const Plan plan = Look("leaf");
+  EXPECT_THAT(Told(plan), ElementsAre("delete leaf"));
+  ASSERT_EQ(plan.events.size(), 1U);
+  EXPECT_EQ(plan.events[0].reason, "OwnerRefInvalidNamespace");
+}
+
 TEST_F(GarbageCollectorTest, AnOwnerInTheForegroundTakesItsDependentsFirst) {
   Put(kConfigMaps, Going(Named("owner"), Arr({"foregroundDeletion", "x"})));
   Put(kSecrets, Named("blocking", Arr({OwnerTo("owner", "ConfigMap", true)})));
