@@ -526,7 +526,7 @@
   replace: if (object.HasFinalizer(kOrphan)) return client::Propagation::kOrphan;
 - name: gc-owner-in-any-namespace
   breaks: an owner in another namespace counts as one
-  by: [gc/owner/counts-in-its-own-namespace-only]
+  by: [gc/owner/counts-in-its-own-namespace-only, properties/gc/owners]
   in: reference/controllers/garbage_collector.cc
   before: const MetadataView owner(view.Get
   insert: |-

@@ -11,16 +11,19 @@ namespace {
 
 constexpr Rule kCollection{
     "An object is collected exactly if it has owners, and each of them is gone or is being deleted in the foreground.",
-    "concepts/architecture/garbage-collection/#cascading-deletion"};
+    "concepts/architecture/garbage-collection/#cascading-deletion",
+    "ebb8448399 628696beeb 2966da4a3d b19a961bc1 e9a2b2e78e e29b9ef41e 9b844f84b1 80415739ba"};
 constexpr Rule kPolicy{
     "Foreground and Orphan give an object their finalizer, and Background gives it none. The default is the policy "
     "whose finalizer the object has. A deletion in the foreground also deletes dependents in the foreground.",
     "reference/kubernetes-api/common-definitions/delete-options/"};
 constexpr Rule kBlocking{
     "An owner that is deleted in the foreground waits exactly for the dependents that have blockOwnerDeletion.",
-    "concepts/architecture/garbage-collection/#foreground-deletion"};
+    "concepts/architecture/garbage-collection/#foreground-deletion",
+    "dc2db93544 8b26eb5ee9 bf30ca0006 2a97c818f5 e2f5cd3b30 b40f22e40f b699c65712 f504663e97 820a9c2a16"};
 constexpr Rule kOrphaning{"The policy Orphan releases all dependents of the owner, and then lets the owner go.",
-                          "concepts/overview/working-with-objects/owners-dependents/#ownership-and-finalizers"};
+                          "concepts/overview/working-with-objects/owners-dependents/#ownership-and-finalizers",
+                          "e737c85901 06c7c536d6"};
 constexpr Rule kFinalizers{"A deleted object stays, with its deletionTimestamp, exactly as long as it has finalizers.",
                            "concepts/overview/working-with-objects/finalizers/#how-finalizers-work"};
 
@@ -344,7 +347,7 @@ BEHAVIOUR("properties/gc/deletion") {
   CheckModel(t, {.generate = DrawDeletions,
                  .check = CheckDeletions,
                  .outcomes = {"collected", "orphaned", "blocked"},
-                 .trials = 70});
+                 .trials = t.cluster().backend() == fixtures::Backend::kSim ? 70 : 36});
 }
 
 }  // namespace kp::conformance

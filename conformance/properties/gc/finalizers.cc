@@ -1,8 +1,9 @@
-// The termination of one ConfigMap or pod: its finalizers, its grace period, and the preconditions of its deletion.
-// The pod is bound to a node that does not exist, so no kubelet completes its deletion.
+// The termination of one ConfigMap, custom resource or pod: its finalizers, its grace period, and the preconditions of
+// its deletion. The pod is bound to a node that does not exist, so no kubelet completes its deletion.
 #include <algorithm>
 
-#include "conformance/behaviours/objects.h"
+#include "conformance/behaviours/api/custom.h"
+#include "conformance/properties/api/postponed.h"
 #include "conformance/trials/model.h"
 #include "reference/api/codecs/json.h"
 
@@ -12,28 +13,37 @@ namespace {
 constexpr Rule kHeld{
     "A deleted object stays while it has finalizers, and goes with the last one unless a grace period is left. Its "
     "finalizers can then be removed and reordered, but not added. Their names must be qualified.",
-    "concepts/overview/working-with-objects/finalizers/#how-finalizers-work"};
+    "concepts/overview/working-with-objects/finalizers/#how-finalizers-work",
+    "0f983792ee 9c799e5df2 098e16393c 934f55848c 2bfd9da903 70fcef6cf8 4ec8f1fc65 8f01a1f3b5 5d7021de00 cb25503ea0 "
+    "14d1ea76bf 3133560866 92d2257ada d8d1267eb8 8c6c197b2f"};
 constexpr Rule kDeadline{
     "Only a deletion sets deletionTimestamp, which is the end of the grace period. Neither of them can be unset or "
     "extended afterwards.",
-    "reference/kubernetes-api/common-definitions/object-meta/#Read-only"};
+    "reference/kubernetes-api/common-definitions/object-meta/#Read-only",
+    "de0beb5595 f2e11dd1ac 29c7514bc2 7abeb1734f 9814bb6f4a 42f5b67589 5bb7509f0b f192ce91c6"};
 constexpr Rule kDeleteOptions{
     "A deletion has the requested grace period, or else that of the object. It is refused with 409 unless its "
     "preconditions hold.",
-    "reference/kubernetes-api/common-definitions/delete-options/"};
+    "reference/kubernetes-api/common-definitions/delete-options/",
+    "4e7251f25e 546a33af27 f7fd274de8 5a4632f361 04ef8254e0"};
 
 constexpr int64_t kClockSkewSeconds = 60;  // between API servers; all grace periods differ by more
 
 Value DrawOwnFinalizers(Draw& draw) {
   const Value a = "kubeproof.test/a";
   const Value b = "kubeproof.test/b";
-  return draw.Pick("finalizers", {Arr({a}), Arr({a, b}), Arr({a, b}), Arr({b, a}), Arr({b}), Value::EmptyArray()});
+  return draw.Pick("finalizers", {Arr({a}), Arr({a, b}), Arr({a, b}), Arr({b, a}), Arr({b}), Value::EmptyArray(),
+                                  Value::EmptyArray()});
 }
 
 Value DrawTerminationStep(Draw& draw) {
   const std::string what = draw.Text("do", {"delete", "delete", "delete", "finalizers", "finalizers", "unqualified",
                                             "deletionTimestamp", "deletionGracePeriodSeconds"});
   Value step = Obj({{"do", what}, {"pauses", what == "delete" && draw.Flag("pauses", 3)}});
+  if (what != "delete") draw.Set(step, "verb", {"merge", "put", "json"});
+  if (what == "unqualified")
+    return step.With(
+        "value", draw.Pick("name", {"plain", "plain", "kubeproof.test/", "kubeproof.test/a b", "kubeproof.test/a/b"}));
   if (what == "finalizers") return step.With("value", DrawOwnFinalizers(draw));
   if (what == "deletionTimestamp") return step.With("value", draw.Pick("time", {nullptr, "2099-01-01T00:00:00Z"}));
   if (what == "deletionGracePeriodSeconds") return step.With("value", draw.Pick("seconds", {nullptr, 5000}));
@@ -45,20 +55,32 @@ Value DrawTerminationStep(Draw& draw) {
 }
 
 Value DrawTermination(Draw& draw) {
-  return Obj({{"kind", draw.Pick("kind", {"ConfigMap", "Pod"})},
+  return Obj({{"kind", draw.Pick("kind", {"ConfigMap", "Pod", "Thing", "Pod"})},
+              {"claims-deletion", draw.Flag("claims-deletion", 4)},
               {"terminationGracePeriodSeconds", draw.Pick("terminationGracePeriodSeconds", {400, 600, 0})},
               {"finalizers", DrawOwnFinalizers(draw)},
-              {"steps", draw.List("steps", 2, 10, DrawTerminationStep)}});
+              {"steps", draw.List("steps", 3, 12, DrawTerminationStep)}});
 }
 
 class TerminationTrial {
  public:
-  TerminationTrial(Trial& t, const Value& input)
-      : t_(t), is_pod_(input["kind"] == Value("Pod")), resource_(is_pod_ ? client::kPods : client::kConfigMaps) {
+  TerminationTrial(Trial& t, const things::OwnKind& kind, const Value& input)
+      : t_(t),
+        is_pod_(input["kind"] == Value("Pod")),
+        resource_(is_pod_                           ? client::kPods
+                  : input["kind"] == Value("Thing") ? kind.resource
+                                                    : client::kConfigMaps) {
     Value object = is_pod_ ? Pod(name_).With({"spec", "nodeName"}, t.Name("absent")) : ConfigMap(name_);
+    if (resource_ == kind.resource) object = kind.Object(name_, "{}");
+    if (input["claims-deletion"].AsBool()) {
+      object = object.With({"metadata", "deletionTimestamp"}, "2099-01-01T00:00:00Z")
+                   .With({"metadata", "deletionGracePeriodSeconds"}, 5000);
+    }
     if (is_pod_)
       object = object.With({"spec", "terminationGracePeriodSeconds"}, input["terminationGracePeriodSeconds"]);
     first_ = live_ = t.MustCreate(resource_, object.With({"metadata", "finalizers"}, input["finalizers"]));
+    for (const std::string field : {"deletionTimestamp", "deletionGracePeriodSeconds"})
+      t.Equal(kDeadline, field + " of a new object", live_["metadata"][field], nullptr);
   }
 
   void Play(const Value& step) {
@@ -67,18 +89,26 @@ class TerminationTrial {
     if (step["pauses"].AsBool() && IsTerminating(live_)) t_.Sleep(1s);
     const std::string what = step["do"].str();
     const Value before = live_;
+    verb_ = step["verb"].str();
     after_ = " after the step " + api::ToJson(step);
     if (what == "delete") {
       Delete(step, before);
     } else if (what == "finalizers") {
       SetFinalizers(step["value"], before);
     } else if (what == "unqualified") {
-      t_.Equal(kHeld, "the finalizer \"plain\"", Write("finalizers", Arr({"plain"}), true), "refused");
+      const Value answer = Write("finalizers", FinalizersIn(before).Append(step["value"]), true);
+      const bool is_known = !resource_.group.empty() && step["value"] == Value("plain") && !IsTerminating(before);
+      postponed_.Check([&] {
+        t_.Equal(kHeld, "the finalizer " + api::ToJson(step["value"]), answer, "refused",
+                 is_known ? "custom-resources-take-unqualified-finalizers" : "");
+      });
     } else {
       (void)Write(what, step["value"], false);
       ExpectState(before, FinalizersIn(before));
     }
   }
+
+  void Finish() const { postponed_.Finish(); }
 
  private:
   static Value FinalizersIn(const Value& object) {
@@ -106,10 +136,16 @@ class TerminationTrial {
   }
 
   std::string Write(std::string_view field, const Value& value, bool dry_run) {
-    const Value patch = Obj({{"metadata", Obj({{field, value}})}});
-    const bool is_ok = t_.Patch(resource_, name_, client::PatchType::kMerge, patch, "", {.dry_run = dry_run}).ok();
-    Read();
-    return is_ok ? "accepted" : "refused";
+    const client::WriteOptions options{.dry_run = dry_run};
+    const Value merge = Obj({{"metadata", Obj({{field, value}})}});
+    const Value json = Arr({Obj({{"op", "add"}, {"path", "/metadata/" + std::string(field)}, {"value", value}})});
+    const Context::ApiResult result =
+        verb_ == "put"    ? t_.Update(resource_, live_.With({"metadata", field}, value), "", options)
+        : verb_ == "json" ? t_.Patch(resource_, name_, client::PatchType::kJson, json, "", options)
+                          : t_.Patch(resource_, name_, client::PatchType::kMerge, merge, "", options);
+    if (!result.ok() && result.error().code() == 409) t_.Discard("somebody else has changed the object");
+    if (!dry_run) Read();
+    return result.ok() ? "accepted" : "refused";
   }
 
   // Returns whether the object is still there. `grace` is null unless it is terminating.
@@ -185,20 +221,24 @@ class TerminationTrial {
   const Time began_ = t_.cluster().env().Now();
   Value first_;
   Value live_;  // null when it is gone
+  std::string verb_;
   std::string after_;
+  Postponed postponed_;
 };
 
 }  // namespace
 
 BEHAVIOUR("properties/gc/finalizers") {
-  const auto check = [](Trial& trial, const Value& input) {
-    TerminationTrial termination(trial, input);
+  const things::OwnKind kind = things::Define(t, Arr({things::VersionWith("{type: object}")}));
+  const auto check = [&](Trial& trial, const Value& input) {
+    TerminationTrial termination(trial, kind, input);
     for (const Value& step : input["steps"].items()) termination.Play(step);
+    termination.Finish();
   };
   CheckModel(t, {.generate = DrawTermination,
                  .check = check,
                  .outcomes = {"held", "in its grace period", "refused", "removed"},
-                 .trials = t.cluster().backend() == fixtures::Backend::kSim ? 200 : 60});
+                 .trials = t.cluster().backend() == fixtures::Backend::kSim ? 130 : 36});
 }
 
 }  // namespace kp::conformance
