@@ -57,7 +57,7 @@
   with: 'false'
 - name: apiserver-skips-finalizers
   breaks: a delete does not wait for finalizers
-  by: [api/delete/finalizer-holds-the-object]
+  by: [api/delete/finalizer-holds-the-object, properties/gc/delete-options]
   in: reference/apiserver/rest/object_delete.cc
   replace: if (!kept && !waits) return Decision::Delete(current);
   with: return Decision::Delete(current);
@@ -252,7 +252,7 @@
   replace: if (base.size() > api::kMaxGenerateNameBase) base.resize(api::kMaxGenerateNameBase);
 - name: apiserver-guesses-patch-type
   breaks: a patch of an unknown media type is taken for a merge patch
-  by: [api/patch/unknown-media-type-is-415]
+  by: [api/patch/unknown-media-type-is-415, properties/api/patch-requests]
   in: reference/apiserver/rest/object_patch.cc
   before: return ApiStatus::UnsupportedMediaType(
   insert: return PatchForm::kMerge;
@@ -409,7 +409,7 @@
   with: 'false'
 - name: apiserver-takes-any-field-label
   breaks: a field selector may name any field
-  by: [api/selector/unknown-field-is-400]
+  by: [api/selector/unknown-field-is-400, properties/api/selectable-fields]
   in: reference/apiserver/rest/selection.cc
   before: if (!IsOffered(kind, term.field))
   insert: continue;

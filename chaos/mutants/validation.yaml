@@ -208,7 +208,7 @@
   insert: return {};
 - name: selectors-are-not-checked
   breaks: the selector of a workload need not be valid
-  by: [validation/workloads/selectors]
+  by: [validation/workloads/selectors, properties/api/object-selectors]
   in: reference/api/selectors/selector.cc
   function: FieldCauses ValidateLabelSelector(
   insert: return {};

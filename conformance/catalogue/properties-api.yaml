@@ -89,7 +89,7 @@
 - id: properties/api/strategic-merge-patch
   level: must
   source: ["https://kubernetes.io/docs/tasks/manage-kubernetes-objects/update-api-object-kubectl-patch/"]
-  given: a PodTemplate with maps and lists of each patch strategy
+  given: a PodTemplate, Deployment, Service or pod status with maps and lists of each patch strategy
   when: any strategic merge patch is sent for it
   then: lists are merged by their keys or replaced, and $retainKeys clears the other fields
   runs_on: [sim, process, remote]
@@ -101,4 +101,29 @@
   given: pods, Events, Secrets or custom resources whose selectable fields change
   when: they are listed and watched with any field selector
   then: lists and watches show exactly the objects that meet all requirements
+  runs_on: [sim, process, remote]
+
+- id: properties/api/object-selectors
+  level: must
+  source: ["https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/label-selector/"]
+  given: any label selector, valid or not
+  when: it is used in a workload, a PodDisruptionBudget or another object
+  then: it is accepted exactly if it is valid, and matches exactly the objects that meet all its requirements
+  runs_on: [sim, process, remote]
+
+- id: properties/api/patch-requests
+  level: must
+  source: ["https://kubernetes.io/docs/reference/using-api/api-concepts/#patch-and-apply"]
+  given: a ConfigMap or a custom resource
+  when: it is patched with any media type, and with an unusual option, target, precondition or body
+  then: the request is refused exactly if it is invalid, and otherwise takes effect under the name of its manager
+  runs_on: [sim, process, remote]
+
+- id: properties/api/selectable-fields
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/overview/working-with-objects/field-selectors/#supported-fields"]
+  since: "1.31"
+  given: any built-in resource, or a CRD with any selectable fields
+  when: the resource is listed with a field selector, or the CRD is created
+  then: exactly the documented fields are accepted
   runs_on: [sim, process, remote]

@@ -1,8 +1,8 @@
-// The syntax of labels, and label selectors in list and watch requests.
+// The syntax of labels, and label selectors in list, watch and deletecollection requests.
 #include <algorithm>
 #include <set>
 
-#include "conformance/behaviours/objects.h"
+#include "conformance/behaviours/exchange.h"
 #include "conformance/trials/model.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -11,13 +11,21 @@ namespace kp::conformance {
 namespace {
 
 constexpr Rule kSelection{
-    "A list or a watch shows exactly the objects whose labels meet all requirements. != and notin also select objects "
-    "that lack the key.",
-    "concepts/overview/working-with-objects/labels/#label-selectors"};
+    "A request selects exactly the objects whose labels meet all requirements. != and notin also select objects that "
+    "lack the key.",
+    "concepts/overview/working-with-objects/labels/#label-selectors",
+    "4d100a4644 0571c8449e 872d16ccea c7fef03927 6cbfb015c6 329ada7680 0f4b6b2447 52d9916f03 4293ad086e 655181aa58 "
+    "c001ae18ea a91f6efd02 896f8ff6c4 0571edd16d c866b82c0c 060858d155 f8ddb84fe1 08eea50328 571b162fb3 456145cecc"};
+constexpr Rule kSelectorSyntax{
+    "A selector consists of the documented operators, and of keys and values that labels can have.",
+    "concepts/overview/working-with-objects/labels/#label-selectors", "e46580a152 952f0b97c7"};
+constexpr Rule kUnknownRest{"A page of a list with a selector has no remainingItemCount.",
+                            "reference/using-api/api-concepts/#retrieving-large-results-sets-in-chunks"};
 constexpr Rule kLabelSyntax{
     "A value, and the name in a key, have up to 63 letters, digits, dashes, underscores and dots, and begin and end "
     "with a letter or digit. A value may be empty. The prefix of a key is a DNS subdomain of up to 253 characters.",
-    "concepts/overview/working-with-objects/labels/#syntax-and-character-set"};
+    "concepts/overview/working-with-objects/labels/#syntax-and-character-set",
+    "3dd90757f3 39642af82f 38235a6ead ee33541d7b bacdc80f56 d9c236bf56"};
 
 // Valid as names and as values. Some look like operators, numbers or constants.
 std::vector<Value> LabelWords() { return {"z", "in", "notin", "1", "01", "true", "A-b_c.d", std::string(63, 'w')}; }
@@ -40,11 +48,19 @@ Value DrawRequirement(Draw& draw, const std::vector<Value>& keys, const std::vec
 }
 
 Value DrawInvalidLabel(Draw& draw) {
-  const std::string word = draw.Text("word", {"-a", "a_", ".a", "a b", "a/b/c", "a:b", "é", std::string(64, 'w')});
+  const std::string word =
+      draw.Text("word", {"-a", "a_", ".a", "a-", "_", "a b", "a/b/c", "a:b", "é", std::string(64, 'w')});
   const std::string part = draw.Text("part", {"value", "name", "prefixed name", "prefix"});
   if (part == "value") return Obj({{"a", word}});
   if (part != "prefix") return Obj({{(part == "name" ? "" : "example.com/") + word, "x"}});
-  return Obj({{draw.Text("key", {"", "/a", "example.com/", "a_b/a", "a..b/a", PrefixOfLength(254) + "a"}), "x"}});
+  return Obj(
+      {{draw.Text("key", {"", "/a", "example.com/", "a_b/a", "a..b/a", "A/a", "a-/a", PrefixOfLength(254) + "a"}),
+        "x"}});
+}
+
+Value DrawInvalidSelector(Draw& draw) {
+  return draw.Pick("text", {"a=x||a=z", "a=x a=z", "a in x", "a in (x", "a in (x z)", "a notin", "a is (x)", "!a=x",
+                            "=x", "-a", "!a/b/c", "a_b/a!=x", "a=-x", "a notin (x,z_)", "a!=" + std::string(64, 'w')});
 }
 
 Value DrawSelection(Draw& draw) {
@@ -61,11 +77,14 @@ Value DrawSelection(Draw& draw) {
   };
   const auto requirement = [&](Draw& inner) { return DrawRequirement(inner, {name, name, prefixed, "b"}, values); };
   const auto selector = [&](Draw& inner) { return inner.List("requirements", 1, 3, requirement); };
-  return Obj({{"objects", draw.List("objects", 1, 5, labels)},
+  return Obj({{"objects", draw.List("objects", 2, 5, labels)},
               {"relabelled", draw.List("relabelled", 0, 3, labels)},
-              {"selectors", draw.List("selectors", 1, 7, selector)},
+              {"selectors", draw.List("selectors", 2, 12, selector)},
               {"own-first", draw.Flag("own-first")},
-              {"invalid", draw.List("invalid", 0, 3, DrawInvalidLabel)}});
+              {"separator", draw.Pick("separator", {",", ", "})},
+              {"page-size", draw.Between("page-size", 0, 2)},
+              {"invalid", draw.List("invalid", 1, 5, DrawInvalidLabel)},
+              {"malformed", draw.List("malformed", 1, 3, DrawInvalidSelector)}});
 }
 
 std::string TextOf(const Value& requirement) {
@@ -108,21 +127,25 @@ Value WatchedNames(Trial& t, const Watcher& watcher, const Value& requirements) 
   return Value::Array(std::vector<Value>(names.begin(), names.end()));
 }
 
-void CheckSelection(Trial& t, const Value& input) {
-  const auto selector_of = [&](const Value& requirements) {
-    std::vector<std::string> parts;
-    for (const Value& requirement : requirements.items()) parts.push_back(TextOf(requirement));
-    parts.insert(input["own-first"].AsBool() ? parts.begin() : parts.end(), "trial=" + t.prefix());
-    return Join(parts, ",");
-  };
-  const auto object = [&](size_t i, const Value& labels) {
-    return WithLabels(ConfigMap(t.Name(std::to_string(i))), labels);
-  };
-  const Value& watched = input["selectors"][0];
-  const Value start = t.Must(t.List(client::kConfigMaps, {selector_of(watched)}), "list ConfigMaps");
-  const auto watcher = t.Watch(client::kConfigMaps, {selector_of(watched), "", VersionOf(start)});
+Value ListedNames(Trial& t, client::ListOptions options) {
+  std::vector<Value> names;
+  do {
+    const Context::ApiResult result = t.List(client::kConfigMaps, options);
+    if (!result.ok() && result.error().code() == 410) t.Discard("the list has expired");
+    const Value page = t.Must(result, "list ConfigMaps with the selector " + Quote(options.label_selector));
+    for (const Value& item : page["items"].items()) names.emplace_back(NameOf(item));
+    t.Equal(kUnknownRest, "remainingItemCount", page["metadata"]["remainingItemCount"], nullptr);
+    options.continue_token = page["metadata"]["continue"].str();
+  } while (!options.continue_token.empty());
+  std::ranges::sort(names, {}, &Value::str);
+  return Value::Array(std::move(names));
+}
+
+// The labels of all objects, after the last change.
+Value CreateAndRelabel(Trial& t, const Value& input) {
   Value objects = input["objects"];
-  for (size_t i = 0; i < objects.size(); ++i) t.MustCreate(client::kConfigMaps, object(i, objects[i]));
+  for (size_t i = 0; i < objects.size(); ++i)
+    t.MustCreate(client::kConfigMaps, WithLabels(ConfigMap(t.Name(std::to_string(i))), objects[i]));
   for (size_t i = 0; i < input["relabelled"].size(); ++i) {
     const size_t place = i / 2 % objects.size();
     Value patch = input["relabelled"][i];
@@ -131,34 +154,66 @@ void CheckSelection(Trial& t, const Value& input) {
                 Obj({{"metadata", Obj({{"labels", patch}})}}));
     objects = objects.WithItem(place, input["relabelled"][i]);
   }
-  for (const Value& requirements : input["selectors"].items()) {
-    const std::string selector = selector_of(requirements);
-    std::set<std::string> listed;
-    for (const Value& item : t.MustList(client::kConfigMaps, {selector})) listed.insert(NameOf(item));
+  return objects;
+}
+
+void CheckSyntax(Trial& t, const Value& input) {
+  for (size_t i = 0; i < input["invalid"].size(); ++i) {
+    const Value object = WithLabels(ConfigMap(t.Name(i % 2 == 0 ? "new" : "0")), input["invalid"][i]);
+    const Context::ApiResult result = i % 2 == 0 ? t.Create(client::kConfigMaps, object, {.dry_run = true})
+                                                 : t.Patch(client::kConfigMaps, NameOf(object),
+                                                           client::PatchType::kMerge, object, "", {.dry_run = true});
+    t.Equal(kLabelSyntax, "the label " + api::ToJson(input["invalid"][i]), result.ok() ? "accepted" : "rejected",
+            "rejected");
+  }
+  for (const Value& text : input["malformed"].items()) {
+    const bool is_ok = t.List(client::kConfigMaps, {"trial=" + t.prefix() + "," + text.str()}).ok();
+    t.Equal(kSelectorSyntax, "the selector " + text.str(), is_ok ? "accepted" : "rejected", "rejected");
+  }
+}
+
+void CheckSelection(Trial& t, const Value& input) {
+  const auto selector_of = [&](const Value& requirements) {
+    std::vector<std::string> parts;
+    for (const Value& requirement : requirements.items()) parts.push_back(TextOf(requirement));
+    parts.insert(input["own-first"].AsBool() ? parts.begin() : parts.end(), "trial=" + t.prefix());
+    return Join(parts, input["separator"].str());
+  };
+  const Value& selectors = input["selectors"];
+  const Value start = t.Must(t.List(client::kConfigMaps, {selector_of(selectors[0])}), "list ConfigMaps");
+  const auto early = t.Watch(client::kConfigMaps, {selector_of(selectors[0]), "", VersionOf(start)});
+  const Value objects = CreateAndRelabel(t, input);
+  const auto late = t.Watch(client::kConfigMaps, {selector_of(selectors[1])});
+  const auto names = [&](const Value& requirements, bool meet) {
+    Value found = Value::EmptyArray();
     for (size_t i = 0; i < objects.size(); ++i) {
-      const std::string name = t.Name(std::to_string(i));
-      const bool meets = MeetsAll(objects[i], requirements);
-      t.Equal(kSelection, "in a list with the selector " + Quote(selector) + ", the ConfigMap " + name,
-              listed.contains(name) ? "selected" : "left out", meets ? "selected" : "left out");
-      t.Saw(meets ? "selected" : "left out");
+      if (MeetsAll(objects[i], requirements) == meet) found = found.Append(t.Name(std::to_string(i)));
     }
-    if (requirements != watched) continue;
+    return found;
+  };
+  for (size_t i = 0; i < selectors.size(); ++i) {
+    const std::string selector = selector_of(selectors[i]);
+    const Value expected = names(selectors[i], true);
+    t.Equal(kSelection, "the list with the selector " + Quote(selector),
+            ListedNames(t, {.label_selector = selector, .limit = i < 2 ? input["page-size"].AsInt() : 0}), expected);
+    t.Saw(expected.empty() ? "left out" : "selected");
+    if (i >= 2) continue;
     t.Becomes(
         kSelection, "the result of a watch with the selector " + Quote(selector),
-        [&] { return WatchedNames(t, *watcher, watched); },
-        Value::Array(std::vector<Value>(listed.begin(), listed.end())));
+        [&] { return WatchedNames(t, i == 0 ? *early : *late, selectors[i]); }, expected);
   }
-  for (const Value& label : input["invalid"].items()) {
-    const bool is_ok = t.Create(client::kConfigMaps, object(9, label), {.dry_run = true}).ok();
-    t.Equal(kLabelSyntax, "the label " + api::ToJson(label), is_ok ? "accepted" : "rejected", "rejected");
-  }
+  CheckSyntax(t, input);
+  const Value& last = selectors[selectors.size() - 1];
+  MustSend(t, "DELETE", PathTo(t, client::kConfigMaps) + "?labelSelector=" + PercentEncode(selector_of(last)), 200);
+  t.Equal(kSelection, "the rest of the collection after a deletion with the selector " + Quote(selector_of(last)),
+          ListedNames(t, {"trial=" + t.prefix()}), names(last, false));
 }
 
 }  // namespace
 
 BEHAVIOUR("properties/api/label-selectors") {
   CheckModel(t,
-             {.generate = DrawSelection, .check = CheckSelection, .outcomes = {"selected", "left out"}, .trials = 40});
+             {.generate = DrawSelection, .check = CheckSelection, .outcomes = {"selected", "left out"}, .trials = 22});
 }
 
 }  // namespace kp::conformance

@@ -12,9 +12,9 @@ namespace kp::conformance {
 namespace {
 
 constexpr Rule kJsonPatch{"A JSON patch has the result that RFC 6902 defines, and fails if one of its operations does.",
-                          "reference/using-api/api-concepts/#patch-and-apply"};
+                          "reference/using-api/api-concepts/#patch-and-apply", "025a3b197d"};
 constexpr Rule kMergePatch{"A JSON merge patch has the result that RFC 7386 defines.",
-                           "reference/using-api/api-concepts/#patch-and-apply"};
+                           "reference/using-api/api-concepts/#patch-and-apply", "78a1a09d07"};
 
 // The choices are numbers, because a report of the unused options at each place of a tree would be useless.
 Value DrawJson(Draw& draw, int depth) {
@@ -117,6 +117,19 @@ bool HasNullInArray(const Value& value, bool is_inside = false) {
                              [&](const api::Member& each) { return HasNullInArray(each.value, is_inside); });
 }
 
+// A value that differs in one small way.
+Value DrawNearMiss(Draw& draw, const Value& value) {
+  if (value.is_object())
+    return value.empty() || draw.Flag("larger") ? value.With("c", 1) : value.Without(value.members()[0].key.text());
+  if (!value.is_array()) return value.is_string() ? Value(value.str() + " ") : Value(api::ToJson(value));
+  std::vector<Value> items(value.items().begin(), value.items().end());
+  const int64_t way = items.empty() ? 0 : draw.Between("way", 0, 2);
+  if (way == 0) items.emplace_back(1);
+  if (way == 1) items.pop_back();
+  if (way == 2) std::ranges::reverse(items);
+  return Value::Array(std::move(items));
+}
+
 // It ends with the first operation that fails.
 Value DrawJsonPatch(Draw& draw, const Value& spec) {
   std::optional<Value> document = Obj({{"spec", spec}});
@@ -128,9 +141,9 @@ Value DrawJsonPatch(Draw& draw, const Value& spec) {
     if (op == "move" || op == "copy") operation = operation.With("from", inner.One("from", pointer));
     if (op == "add" || op == "replace" || op == "test") {
       const Value value = inner.One("value", [](Draw& part) { return DrawJson(part, 2); });
-      const bool is_present = op == "test" && inner.Flag("present");
-      operation =
-          operation.With("value", is_present ? Pointed(*document, operation["path"].str()).value_or(value) : value);
+      const int64_t likeness = op == "test" ? inner.Between("likeness", 0, 3) : 0;
+      const Value like = likeness == 0 ? value : Pointed(*document, operation["path"].str()).value_or(value);
+      operation = operation.With("value", likeness == 3 ? DrawNearMiss(inner, like) : like);
     }
     const Value present = Pointed(*document, operation["path"].str()).value_or(Value());
     // The patch library of the API server would panic; see the contradiction json-patch-test-panics-on-null.
@@ -236,7 +249,7 @@ BEHAVIOUR("properties/api/patches") {
   CheckModel(t, {.generate = DrawPatches,
                  .check = [&](Trial& trial, const Value& input) { CheckPatches(trial, kind, input); },
                  .outcomes = {"patched", "rejected", "merged"},
-                 .trials = 55});
+                 .trials = t.cluster().backend() == fixtures::Backend::kSim ? 55 : 28});
 }
 
 }  // namespace kp::conformance

@@ -254,3 +254,16 @@
   proposal: >-
     Remove the field from the table, or implement it.
   link: https://github.com/kubernetes/kubernetes/issues/94719
+
+- name: three-kinds-cannot-select-the-namespace
+  model: properties/api/selectable-fields
+  target: "1.29-"
+  seen: "1.34.3, 1.37.3"
+  page: concepts/overview/working-with-objects/field-selectors/#supported-fields
+  documented: >-
+    All resource types support the field selectors metadata.name and metadata.namespace.
+  observed: >-
+    A list of Nodes, Namespaces or CertificateSigningRequests with metadata.namespace!=a is refused with 400. Other
+    cluster-scoped resources, such as ClusterRoles, accept it.
+  proposal: >-
+    Accept the field for these kinds too, or promise it only for namespaced resources.
