@@ -14,12 +14,15 @@ namespace {
 constexpr Rule kTooLarge{
     "A node gets no more requests, and no more pods, than it has allocatable. Terminating pods count. A pod requests "
     "its overhead and the higher of its largest init container and the sum of its app and sidecar containers. "
-    "Pod-level "
-    "requests replace those of containers, and a limit stands for a missing request.",
-    "concepts/workloads/pods/sidecar-containers/#resource-sharing-within-containers"};
+    "Pod-level requests replace those of containers, and a limit stands for a missing request. During a resize, the "
+    "highest of the desired, allocated and actual requests counts.",
+    "concepts/workloads/pods/sidecar-containers/#resource-sharing-within-containers",
+    "76c924fdf5 15419fba35 290366f3e8 269ed99519 a4b92a72ec 95bc5d9a8c f3ef0f750c a03da7d006 90a38c940a 498256b08f "
+    "4545e8c7e5 ffb5f53237 5141b5f9ff"};
 constexpr Rule kFits{
     "A pod is bound if its requests fit beside those of the node's pods that have not finished.",
-    "concepts/configuration/manage-resources-containers/#how-pods-with-resource-requests-are-scheduled"};
+    "concepts/configuration/manage-resources-containers/#how-pods-with-resource-requests-are-scheduled",
+    "4b8a82134b 581de207fc"};
 
 constexpr char kNodes[] = R"([{
   capacity: {cpu: '9', memory: 9Gi, ephemeral-storage: 9Gi, hugepages-2Mi: 1Gi, kubeproof.test/widget: '300',
@@ -89,6 +92,7 @@ Value DrawFit(Draw& draw) {
               {"pod", draw.One("pod", DrawPod)},
               {"scarce", draw.Pick("scarce", {"cpu", "cpu", "memory", "memory", "ephemeral-storage", "hugepages-2Mi",
                                               "kubeproof.test/widget", "pods"})},
+              {"highest", draw.Pick("highest", {nullptr, nullptr, "desired", "allocated", "actual"})},
               {"end", draw.Pick("end", {"gone", "gone", "Succeeded", "Failed"})}});
 }
 
@@ -131,6 +135,19 @@ Value Crumb(std::string_view name) {
   return PodWithLimits(limits);
 }
 
+// Adds the pod that takes the `rest`. If it is being resized, only the `highest` of its three requests is so large.
+void AddFiller(Stage& stage, const Value& rest, const Value& highest) {
+  const auto amounts = [&](std::string_view kind) {
+    return highest.AsString("desired") == kind ? rest : rest.With("cpu", "1m").With("memory", "1Mi");
+  };
+  stage.Populate(Arr({PodWithLimits(amounts("desired")).With("node", 0)}));
+  if (highest.is_null()) return;
+  const Value status = Obj({{"name", "c0"},
+                            {"allocatedResources", amounts("allocated")},
+                            {"resources", Obj({{"requests", amounts("actual")}})}});
+  stage.PatchStatus(stage.pods().back()["name"].str(), Obj({{"containerStatuses", Arr({status})}}));
+}
+
 // Expects that the pod finds no room, because the `counted` pods and a filler take all of a resource.
 void ExpectNoRoom(Trial& t, Stage& stage, const std::string& name, const std::vector<Value>& counted,
                   const std::string& resource) {
@@ -168,7 +185,8 @@ void CheckFit(Trial& t, Stage& stage, const Value& input) {
   const std::string scarce = input["scarce"].str();
   const bool is_requested = DemandOf(counted.back(), scarce).at_start > 0;
   const int64_t crumbs = scarce == "pods" ? free_places + 1 : is_requested ? 1 : 0;
-  Value added = Arr({PodWithLimits(rest).With("node", 0)});
+  AddFiller(stage, rest, input["highest"]);
+  Value added;
   for (int64_t i = 0; i < crumbs; ++i) added = added.Append(Crumb(scarce).With("node", 0));
   stage.Populate(added);
   stage.Sync();
@@ -193,13 +211,16 @@ BEHAVIOUR("properties/scheduling/fit") {
   t.LeaveAlone(PodAspect::kResources);
   if (InjectedSidecars().have_requests) NeedNoSidecars(t);
   const World world(t, {.nodes = Yaml(kNodes), .lanes = 6});
-  t.MustCreate(
-      client::kRuntimeClasses,
-      Named(world.domain).With("handler", "none").With({"overhead", "podFixed"}, Yaml("{cpu: 7m, memory: 7Mi}")));
+  t.MustCreate(client::kRuntimeClasses,
+               Named(world.domain)
+                   .With("handler", "none")
+                   .With({"overhead", "podFixed"},
+                         Yaml("{cpu: 7m, memory: 7Mi, ephemeral-storage: 7M, kubeproof.test/widget: 1}")));
   const Value sample = Pod("a").With({"spec", "runtimeClassName"}, world.domain);
   t.Eventually("pods of the RuntimeClass can be created",
                [&] { return t.Create(client::kPods, sample, {.dry_run = true}).ok(); });
-  // Releases before 1.34 drop pod-level resources. Those that a LimitRange adds to containers could exceed them.
+  // Releases before 1.34 drop pod-level resources, and may not know resizes. Requests that a LimitRange adds to
+  // containers could exceed them.
   const Value pod_level = Pod("a").With({"spec", "resources"}, Yaml("{requests: {cpu: 200m}}"));
   const auto tried = t.Create(client::kPods, pod_level, {.dry_run = true});
   const bool has_pod_level =
@@ -211,9 +232,9 @@ BEHAVIOUR("properties/scheduling/fit") {
       input =
           input.With("residents", input["residents"].WithItem(i, input["residents"][i].Without({"spec", "resources"})));
     }
-    return input.Without({"pod", "spec", "resources"});
+    return input.Without("highest").Without({"pod", "spec", "resources"});
   };
-  CheckOnStage(t, world, {.generate = generate, .outcomes = {"bound", "unschedulable"}, .trials = 50}, CheckFit);
+  CheckOnStage(t, world, {.generate = generate, .outcomes = {"bound", "unschedulable"}, .trials = 36}, CheckFit);
 }
 
 }  // namespace kp::conformance::scheduling

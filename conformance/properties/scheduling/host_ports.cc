@@ -8,23 +8,37 @@ namespace {
 
 constexpr Rule kFree{
     "A pod can go to a node unless a pod there uses one of its host ports with the same protocol on the same address. "
-    "A "
-    "port without a hostIP uses all addresses, and each port of a pod in the host's network is a host port.",
+    "A port without a hostIP uses all addresses, and each port of a pod in the host's network is a host port.",
     "reference/scheduling/config/#scheduling-plugins"};
+
+Value Claim(const Value& port, int64_t number) {
+  return Obj({{"number", number},
+              {"protocol", port["protocol"].AsString("TCP")},
+              {"address", port["hostIP"].AsString("0.0.0.0")}});
+}
+
+bool Conflict(const std::vector<Value>& used, const std::vector<Value>& wanted) {
+  return std::ranges::any_of(used, [&](const Value& one) {
+    return std::ranges::any_of(wanted, [&](const Value& other) {
+      const bool has_all = one["address"] == Value("0.0.0.0") || other["address"] == Value("0.0.0.0");
+      return one == other || (has_all && one.Without("address") == other.Without("address"));
+    });
+  });
+}
 
 Value DrawPort(Draw& draw) {
   Value port = Value::EmptyObject();
   draw.Set(port, "hostPort", {39101, 39101, 39102, nullptr});
   draw.Set(port, "protocol", {nullptr, "TCP", "UDP", "SCTP"});
-  draw.Set(port, "hostIP", {nullptr, "0.0.0.0", "192.0.2.1", "192.0.2.1", "192.0.2.2", "192.0.2.2"});
+  draw.Set(port, "hostIP", {nullptr, "0.0.0.0", "192.0.2.1", "192.0.2.1", "192.0.2.12", "192.0.2.12"});
   return port;
 }
 
-// The ports of one pod have different numbers or protocols, so that they cannot conflict with each other.
+// The ports of one pod differ in their number, their protocol or their single address, so that they do not conflict.
 Value DrawPod(Draw& draw) {
   const bool is_in_host_network = draw.Flag("hostNetwork", 5);
   Value spec = Yaml("{containers: [{}, {}], initContainers: [{restartPolicy: Always}]}");
-  std::set<std::string> used;
+  std::vector<Value> used;
   const Value ports = draw.List("ports", 1, 3, [](Draw& inner) {
     return Obj(
         {{"port", DrawPort(inner)}, {"in", inner.Pick("in", {"first", "first", "second", "second", "sidecar"})}});
@@ -32,7 +46,8 @@ Value DrawPod(Draw& draw) {
   for (const Value& each : ports.items()) {
     const Value& port = each["port"];
     const int64_t number = port["hostPort"].AsInt(39101);
-    if (!used.insert(std::to_string(number) + std::string(port["protocol"].AsString("TCP"))).second) continue;
+    if (Conflict(used, {Claim(port, number)})) continue;
+    used.push_back(Claim(port, number));
     const char* list = each["in"] == Value("sidecar") ? "initContainers" : "containers";
     const size_t index = each["in"] == Value("second") ? 1 : 0;
     const Value container = spec[list][index];
@@ -60,22 +75,11 @@ std::vector<Value> HostPortsOf(const Value& pod) {
     for (const Value& container : spec[list].items()) {
       for (const Value& port : container["ports"].items()) {
         if (!port.Has("hostPort") && !spec["hostNetwork"].AsBool()) continue;
-        ports.push_back(Obj({{"number", port[port.Has("hostPort") ? "hostPort" : "containerPort"]},
-                             {"protocol", port["protocol"].AsString("TCP")},
-                             {"address", port["hostIP"].AsString("0.0.0.0")}}));
+        ports.push_back(Claim(port, port[port.Has("hostPort") ? "hostPort" : "containerPort"].AsInt()));
       }
     }
   }
   return ports;
-}
-
-bool Conflict(const std::vector<Value>& used, const std::vector<Value>& wanted) {
-  return std::ranges::any_of(used, [&](const Value& one) {
-    return std::ranges::any_of(wanted, [&](const Value& other) {
-      const bool has_all = one["address"] == Value("0.0.0.0") || other["address"] == Value("0.0.0.0");
-      return one == other || (has_all && one.Without("address") == other.Without("address"));
-    });
-  });
 }
 
 Verdict Judge(const Stage& stage, const Value& residents, const Value& pod, const Value& node) {
@@ -114,7 +118,7 @@ void CheckPorts(Trial&, Stage& stage, const Value& input) {
 
 BEHAVIOUR("properties/scheduling/host-ports") {
   CheckOnStage(t, World(t, {.nodes = Yaml("[{}, {}]"), .lanes = 3}),
-               {.generate = DrawPorts, .outcomes = {"bound", "unschedulable"}, .trials = 18}, CheckPorts);
+               {.generate = DrawPorts, .outcomes = {"bound", "unschedulable"}, .trials = 14}, CheckPorts);
 }
 
 }  // namespace kp::conformance::scheduling

@@ -82,7 +82,7 @@ bool IsDiscouraged(const Value& spec, const Value& node) {
 
 Value DrawPodLabels(Draw& draw) {
   Value labels = Obj({{"trial", "$T"}});
-  draw.Set(labels, "app", {"x", "x", "x", "z", "z", nullptr});
+  draw.Set(labels, "app", {"x", "x", "x", "x", "x", "x", "z", "z", "z", nullptr, nullptr, "X", "xx"});
   draw.Set(labels, "rev", {"1", "1", "2", "", nullptr});
   return labels;
 }

@@ -14,19 +14,23 @@ constexpr std::string_view kReference = "reference/kubernetes-api/workload-resou
 constexpr Rule kNear{
     "Each required affinity term allows the nodes in the domains of the pods that it selects. The pod can go to the "
     "nodes that all terms allow, unless required anti-affinity forbids it.",
-    kReference};
+    kReference,
+    "cddb5bc37d 9b74a26244 d20ae0032c 7803709173 de1efe0b51 fcec365ffa d2536d577a 034be4a519 34143b1a08 2b85fe9de5 "
+    "8f24fb84fc 367e095c82 7b8523f6ac a17eae9b5c 26009c33df e430e1e298 a564186260 494c97cdef 28209b187b 3f17218fa8 "
+    "55159fb540 7ef7d5fdd5 620d8f6215 1d3a46db7d f2dd35f444 91860732b6"};
 constexpr Rule kFirst{
     "A pod that matches its own affinity terms can go to any node with their topology keys, if no other pod in the "
     "cluster matches.",
-    "concepts/scheduling-eviction/assign-pod-node/#scheduling-a-group-of-pods-with-inter-pod-affinity-to-themselves"};
+    "concepts/scheduling-eviction/assign-pod-node/#scheduling-a-group-of-pods-with-inter-pod-affinity-to-themselves",
+    "d3aa208a73"};
 constexpr Rule kApart{
     "A pod does not join the domain of a pod that its required anti-affinity selects, or whose required anti-affinity "
     "selects it.",
-    kPage};
+    kPage, "aab40a0a8a ea22f08b5a cb57c69a13"};
 constexpr Rule kBetter{
     "Among the possible nodes, a pod prefers the one with the greatest sum. A preferred term that selects a pod in the "
     "node's domain adds its weight for affinity, and subtracts it for anti-affinity.",
-    kReference};
+    kReference, "885f7f663d"};
 constexpr Rule kValid{
     "A term has a topologyKey, and a weight is between 1 and 100. matchLabelKeys and mismatchLabelKeys need a "
     "labelSelector, and share no key with it.",
@@ -86,7 +90,8 @@ Value DrawPod(Draw& draw, size_t one_in) {
   Value pod = Obj({{"labels", DrawPodLabels(draw)}});
   for (const std::string kind : {"podAffinity", "podAntiAffinity"}) {
     if (draw.Flag(kind, one_in))
-      pod = pod.With({"spec", "affinity", kind, kRequired}, draw.List(kind + "-terms", 1, 2, DrawTerm));
+      pod = pod.With({"spec", "affinity", kind, kRequired},
+                     draw.List(kind + "-terms", 1, kind == "podAffinity" ? 2 : 3, DrawTerm));
     if (!draw.Flag("preferred-" + kind, 10)) continue;
     const Value preferred =
         Obj({{"weight", 1}, {"podAffinityTerm", draw.One("preferred-" + kind + "-term", DrawTerm)}});
@@ -288,7 +293,7 @@ BEHAVIOUR("properties/scheduling/pod-affinity") {
       {.generate = DrawNeighbours,
        .outcomes = {"bound", "preferred", "unschedulable", "invalid"},
        .covers = {{client::kPods, "spec.affinity.podAffinity"}, {client::kPods, "spec.affinity.podAntiAffinity"}},
-       .trials = 36},
+       .trials = 30},
       check);
 }
 

@@ -5,6 +5,7 @@
 #include "conformance/behaviours/scheduling/priority_class.h"
 #include "conformance/properties/scheduling/matching.h"
 #include "conformance/properties/scheduling/preemption_choices.h"
+#include "conformance/properties/scheduling/preemption_inputs.h"
 #include "conformance/properties/scheduling/stage.h"
 
 namespace kp::conformance::scheduling {
@@ -13,73 +14,39 @@ namespace {
 constexpr Rule kOnlyIfNeeded{
     "A pod preempts only if it fits nowhere, if its policy is not Never, and if it would fit on a node without that "
     "node's pods of lower priority.",
-    "concepts/scheduling-eviction/pod-priority-preemption/#preemption"};
+    "concepts/scheduling-eviction/pod-priority-preemption/#preemption",
+    "8c7bb7efb1 e6e04f8906 4043b306cf 292028d347 627aa84fe1 f97d0a27cf a3252612f5 cf60bf042a 725b84bf7b"};
 constexpr Rule kMakesRoom{
     "The scheduler nominates such a node, and deletes enough of its pods of lower priority. The pod is bound when they "
     "are gone, and less important pods do not get its room meanwhile.",
-    "concepts/scheduling-eviction/pod-priority-preemption/#user-exposed-information"};
+    "concepts/scheduling-eviction/pod-priority-preemption/#user-exposed-information",
+    "b77b3ef682 2e6c3cd6e1 d2ff3c3e2a 431a040519 47f684f04c"};
 constexpr Rule kGraceful{
     "A victim gets its termination grace period, and the condition DisruptionTarget with the reason "
     "PreemptionByScheduler.",
-    "concepts/workloads/pods/disruptions/#pod-disruption-conditions"};
+    "concepts/workloads/pods/disruptions/#pod-disruption-conditions", "a52123efef 0b3bc0f613"};
 constexpr Rule kChoice{
     "The victims are not all pods of lower priority if fewer suffice. They have the lowest priority that suffices, "
     "unless PodDisruptionBudgets protect those pods. No budget is violated if unprotected pods suffice.",
     "concepts/scheduling-eviction/pod-priority-preemption/"
-    "#higher-priority-pods-are-preempted-before-lower-priority-pods"};
+    "#higher-priority-pods-are-preempted-before-lower-priority-pods",
+    "6d3d6a0ecf 9b2f9d06cb 820eccd82a 2cb46e8bba 3c3d9bfd94 f176ad564b"};
 
-constexpr char kNode[] = "{labels: {$W/zone: a}, capacity: {$W/room: '4'}, allocatable: {$W/room: '4'}}";
+constexpr Rule kMeanwhile{
+    "While victims terminate, the scheduler binds other pods, and may give the room to a more important one.",
+    "concepts/scheduling-eviction/pod-priority-preemption/#graceful-termination-of-preemption-victims", "fcf2ecb5b6"};
+constexpr Rule kOrder{
+    "Among pending pods, the one with the highest priority is scheduled first.",
+    "concepts/scheduling-eviction/pod-priority-preemption/#effect-of-pod-priority-on-scheduling-order",
+    "910bae1e0f e557cf1d8f ec75010584"};
+constexpr Rule kRecorded{"An Event is recorded for a victim.",
+                         "concepts/scheduling-eviction/pod-priority-preemption/#pods-are-preempted-unnecessarily"};
 
-Value DrawResident(Draw& draw) {
-  Value pod = Obj({{"priority", draw.Between("priority", 0, 2)}, {"size", draw.Pick("size", {1, 1, 1, 2, 2, 0})}});
-  draw.Set(pod, "app", {"x", "z", "w"});
-  draw.Set(pod, "avoids", {nullptr, nullptr, nullptr, nullptr, nullptr, Yaml("[{app: new, key: host}]")});
-  return pod.With("port", draw.Flag("port", 4)).With("never", draw.Flag("never", 6));
-}
-
-Value DrawArrival(Draw& draw) {
-  Value pod = Obj({{"priority", draw.Pick("priority", {3, 3, 2, 2, 1})}, {"size", draw.Pick("size", {1, 2, 2, 3, 4})}});
-  draw.Set(pod, "app", {"v", "v", "new"});
-  draw.Set(pod, "avoids",
-           {nullptr, nullptr, nullptr, Yaml("[{app: x, key: host}]"), Yaml("[{app: z, key: zone}]"),
-            Yaml("[{app: w, key: host}, {app: z, key: host}]")});
-  draw.Set(pod, "needs", {nullptr, nullptr, nullptr, nullptr, nullptr, Yaml("[{app: x, key: host}]")});
-  return pod.With("port", draw.Flag("port")).With("never", draw.Flag("never", 8));
-}
-
-Value DrawBudget(Draw& draw) {
-  return Obj({{"apps", draw.Pick("apps", {Arr({"x"}), Arr({"z"}), Arr({"x", "w"})})},
-              {"allows", draw.Pick("allows", {0, 0, 0, 1, 2})},
-              {"elsewhere", draw.Flag("elsewhere", 4)}});
-}
-
-// Before a pod arrives, a budget may be set, be deleted, or protect the pod that would be its victim.
-Value WithChange(Draw& draw, const Value& pod, size_t one_in) {
-  if (!draw.Flag("changes", one_in)) return pod;
-  const std::string change = draw.Text("change", {"set", "delete", "protect", "protect", "protect"});
-  return pod.With("change", change).With("budget", change == "set" ? draw.One("budget", DrawBudget) : Value());
-}
-
-// In a crowd, the nodes are full, and equal pods arrive one after another, as those of a ReplicaSet do.
-Value DrawPreemption(Draw& draw) {
-  const bool is_crowd = draw.Flag("crowd", 3);
-  const auto node = [&](Draw& inner) {
-    if (!is_crowd) return inner.List("pods", 2, 5, DrawResident);
-    return inner.List("crowded", 4, 4, [](Draw& in) { return DrawResident(in).With("size", 1); });
-  };
-  Value arrivals;
-  if (is_crowd) {
-    Value pod = draw.One("replica", DrawArrival).With("size", 1).With("priority", 3).With("never", false);
-    if (!draw.Flag("has terms", 4)) pod = pod.Without("avoids").Without("needs");
-    arrivals = draw.List("replicas", 3, 5, [&](Draw& inner) { return WithChange(inner, pod, 2); });
-  } else {
-    arrivals = draw.List("arrivals", 1, 4, [](Draw& inner) { return WithChange(inner, DrawArrival(inner), 5); });
-  }
-  return Obj({{"nodes", draw.List("nodes", 2, 2, node)},
-              {"budgets", draw.List("budgets", 0, 2, DrawBudget)},
-              {"arrivals", arrivals},
-              {"ports", draw.Flag("ports", 4)}});
-}
+constexpr char kNodes[] = R"([
+  {labels: {$W/zone: a}, capacity: {$W/room: '4'}, allocatable: {$W/room: '4', pods: '5'}},
+  {labels: {$W/zone: a}, capacity: {$W/room: '4'}, allocatable: {$W/room: '4', pods: '5'}},
+  {labels: {$W/zone: b}, capacity: {$W/room: '4'}, allocatable: {$W/room: '4', pods: '5'},
+   taints: [{key: $W/a, effect: NoSchedule}]}])";
 
 class Contest {
  public:
@@ -87,14 +54,15 @@ class Contest {
       : t_(t), stage_(stage), world_(world), classes_(classes), input_(input) {}
 
   void Check() {
-    for (size_t node = 0; node < 2; ++node) {
+    for (size_t node = 0; node < 3; ++node) {
       int64_t room = kRoom;
       bool is_port_free = true;
       for (Value pod : input_["nodes"][node].items()) {
         if (pod["size"].AsInt() > room) continue;
         room -= pod["size"].AsInt();
         if (pod["port"].AsBool()) pod = pod.With("port", std::exchange(is_port_free, false));
-        stage_.Populate(Arr({Built(pod).With("node", node)}));
+        pod = Built(pod).With("node", node);
+        stage_.Populate(Arr({pod.Has("namespace") ? pod.With("app", "foreign").Without("avoids") : pod}));
         Start(stage_.pods().back());
       }
     }
@@ -106,12 +74,18 @@ class Contest {
         AwaitBudgets();
         stage_.Sync();
       }
+      is_last_ = &pod + 1 == input_["arrivals"].items().end();
       Arrive(Built(pod));
     }
+    // On a real cluster, a pod that backs off can be overtaken.
+    if (!input_["queue"].empty() && IsUndisturbedSimulation(t_)) CheckQueue();
   }
 
  private:
   Value Built(Value pod) const {
+    if (!input_["retriesPromptly"].AsBool() && (pod["avoids"].size() > 1 || pod["avoids"][0]["app"] == Value("new"))) {
+      pod = pod.Without("avoids");
+    }
     pod = pod.With("port", pod["port"].AsBool() && input_["ports"].AsBool());
     Value container =
         Value().With({"resources", "limits", world_.domain + "/room"}, std::to_string(pod["size"].AsInt()));
@@ -127,7 +101,40 @@ class Contest {
         spec = spec.With({"affinity", kind, kRequired}, spec["affinity"][kind][kRequired].Append(built));
       }
     }
+    if (pod.Has("grace")) spec = spec.With("terminationGracePeriodSeconds", pod["grace"]);
+    if (!pod["intolerant"].AsBool()) spec = spec.With("tolerations", Arr({Obj({{"key", world_.domain + "/a"}})}));
+    if (pod.Has("barred")) {
+      const Value others = Obj({{"key", world_.domain + "/host"},
+                                {"operator", "NotIn"},
+                                {"values", Arr({std::to_string(pod["barred"].AsInt())})}});
+      spec = spec.With({"affinity", "nodeAffinity", kRequired, "nodeSelectorTerms"},
+                       Arr({Obj({{"matchExpressions", Arr({others})}})}));
+    }
+    if (const Value& spread = pod["spread"]; !spread.is_null()) {
+      const Value constraint = spread.Without("apps")
+                                   .Without("key")
+                                   .With("labelSelector", SelectorOf(spread))
+                                   .With("topologyKey", world_.domain + "/" + spread["key"].str())
+                                   .With("whenUnsatisfiable", "DoNotSchedule");
+      spec = spec.With("topologySpreadConstraints", Arr({constraint}));
+    }
     return pod.With("spec", spec).With("labels", Obj({{"trial", t_.prefix()}, {"app", pod["app"]}}));
+  }
+
+  Value SelectorOf(const Value& drawn) const {
+    const Value apps = Obj({{"key", "app"}, {"operator", "In"}, {"values", drawn["apps"]}});
+    const Value own = Obj({{"key", "trial"}, {"operator", "In"}, {"values", Arr({t_.prefix()})}});
+    const Value selector = Obj({{"matchExpressions", Arr({own, apps})}});
+    return drawn["hasLabels"].AsBool() ? selector.With({"matchLabels", "trial"}, t_.prefix()) : selector;
+  }
+
+  Choices ChoicesOf(const Value& pod) const {
+    std::vector<Value> pods = stage_.pods();
+    for (const Value& other : stage_.strangers()) {
+      if (HasFinished(Obj({{"fate", other["status"]["phase"]}}))) continue;
+      pods.push_back(Obj({{"name", UidOf(other)}, {"priority", 4}, {"node", IndexOf(other["spec"]["nodeName"])}}));
+    }
+    return {pods, pod, budgets_};
   }
 
   // Budgets protect only ready pods. With different start times, a repeated attempt need not break a tie differently.
@@ -141,6 +148,7 @@ class Contest {
   void SetBudget(const Value& drawn) {
     const std::string name = t_.Name("budget-" + std::to_string(++budgets_made_));
     const bool is_elsewhere = drawn["elsewhere"].AsBool();
+    if (is_elsewhere && input_["isMixed"].AsBool()) return;
     // Several budgets for one pod are a misconfiguration.
     const auto overlaps = [&](const Value& other) {
       return std::ranges::any_of(drawn["apps"].items(),
@@ -149,9 +157,7 @@ class Contest {
     if (!is_elsewhere && std::ranges::count_if(budgets_, overlaps) > 1) return;
     const auto old = is_elsewhere ? budgets_.end() : std::ranges::find_if(budgets_, overlaps);
     const int64_t least = std::max<int64_t>(Covered(drawn, stage_.pods()) - drawn["allows"].AsInt(), 0);
-    const Value apps = Obj({{"key", "app"}, {"operator", "In"}, {"values", drawn["apps"]}});
-    const Value selector = Obj({{"matchLabels", Obj({{"trial", t_.prefix()}})}, {"matchExpressions", Arr({apps})}});
-    const Value change = Obj({{"spec", Obj({{"selector", selector}, {"minAvailable", least}})}});
+    const Value change = Obj({{"spec", Obj({{"selector", SelectorOf(drawn)}, {"minAvailable", least}})}});
     if (old != budgets_.end()) {
       t_.MustPatch(client::kPodDisruptionBudgets, (*old)["name"].str(), client::PatchType::kMerge, change);
       *old = drawn.With("name", (*old)["name"]).With("minAvailable", least);
@@ -168,10 +174,11 @@ class Contest {
     if (pod["change"] == Value("set")) {
       SetBudget(pod["budget"]);
     } else if (pod["change"] == Value("protect")) {
-      const auto allowed = Choices(stage_.pods(), Built(pod), budgets_).AllowedVictims();
+      const auto allowed = ChoicesOf(Built(pod)).AllowedVictims();
       const auto fewest = std::ranges::min_element(allowed, {}, [](const Choices::Pods& pods) { return pods.size(); });
       // Budgets cover no arrivals, so their counts change only with victims.
-      if (fewest == allowed.end() || fewest->front()["app"] == Value("v") || fewest->front()["app"] == Value("new")) {
+      if (fewest == allowed.end() || fewest->front()["app"] == Value("v") || fewest->front()["app"] == Value("new") ||
+          fewest->front()["app"] == Value("foreign")) {
         return false;
       }
       SetBudget(Obj({{"apps", Arr({fewest->front()["app"]})}, {"allows", 0}}));
@@ -202,7 +209,7 @@ class Contest {
   }
 
   void Arrive(const Value& drawn) {
-    const Choices choices(stage_.pods(), drawn, budgets_);
+    const Choices choices = ChoicesOf(drawn);
     const Value pod = stage_.Create(drawn);
     const std::string name = pod["name"].str();
     std::vector<Value> nodes = NamesOf(choices.NodesWithout({}));
@@ -220,7 +227,8 @@ class Contest {
     const std::string name = pod["name"].str();
     // A scheduler that is interrupted between two victims begins again with other pods and budgets.
     const bool is_exact = !t_.UnderFaults();
-    const int64_t node = is_exact ? AwaitNomination(pod, choices) : 0;
+    const int64_t node = is_exact ? AwaitVictims(pod, choices) : 0;
+    if (has_withdrawn_) return;
     std::vector<Value> victims;
     const auto release = [&]() -> Value {
       const bool is_bound = IsBound(stage_.Latest(name));
@@ -235,6 +243,13 @@ class Contest {
         t_.Equal(kGraceful, "the grace period" + what, stored["metadata"]["deletionGracePeriodSeconds"],
                  stored["spec"]["terminationGracePeriodSeconds"]);
         if (is_exact) t_.Equal(kMakesRoom, "the node" + what, stored["spec"]["nodeName"], NamesOf({node})[0]);
+        // Real clusters may drop Events.
+        if (IsUndisturbedSimulation(t_) && victim["namespace"] == pod["namespace"] &&
+            !std::exchange(has_seen_event_, true)) {
+          t_.Becomes(
+              kRecorded, "the existence of an Event" + what,
+              [&] { return Value(!EventsAbout(t_, stored, "Preempted").empty()); }, true);
+        }
         victims.push_back(victim);
         stage_.Meet(victim["name"].str(), "gone");
       }
@@ -254,29 +269,88 @@ class Contest {
     if (!budgets_.empty()) stage_.Sync();
   }
 
-  int64_t AwaitNomination(const Value& pod, const Choices& choices) {
+  // Returns their node.
+  int64_t AwaitVictims(const Value& pod, const Choices& choices) {
     const std::string name = pod["name"].str();
-    t_.Equal(kMakesRoom, "the node of the pod " + name + " before its victims are gone", stage_.AwaitAnswer(name),
-             kNowhere);
-    t_.Becomes(
-        kMakesRoom, "the pod " + name, [&] { return Nominated(name).empty() ? "not nominated" : "nominated"; },
-        "nominated");
-    const Value nominated = Nominated(name);
-    t_.OneOf(kOnlyIfNeeded, "the nominated node of the pod " + name, nominated, NamesOf(choices.Candidates()));
-    const int64_t node = nominated == stage_.nodes()[0]["name"] ? 0 : 1;
-    t_.Becomes(
-        kMakesRoom, "the number of victims of the pod " + name,
-        [&] { return std::ranges::count(choices.NodesWithout(Victims()), node) > 0 ? "enough" : "too small"; },
-        "enough");
-    // An intruder would fit now, but the pod would then lack room.
-    const int64_t free = choices.RoomWithout(node, {});
-    if (free < 1 || choices.RoomWithout(node, Victims()) - free >= pod["size"].AsInt()) return node;
-    const Value intruder = Built(Obj({{"priority", 0}, {"size", free}, {"app", "v"}}))
-                               .With({"spec", "nodeSelector"}, Obj({{"kubernetes.io/hostname", nominated}}));
-    const std::string late = stage_.Create(intruder)["name"].str();
-    t_.Equal(kMakesRoom, "the node of the less important pod " + late, stage_.AwaitAnswer(late), kNowhere);
-    stage_.Meet(late, "gone");
+    // The text does not say whether terminating pods count for the skew, so such a pod may be bound at once.
+    const bool must_wait = !pod.Has("spread");
+    if (must_wait) {
+      t_.Equal(kMakesRoom, "the node of the pod " + name + " before its victims are gone", stage_.AwaitAnswer(name),
+               kNowhere);
+      t_.Becomes(
+          kMakesRoom, "the pod " + name, [&] { return Nominated(name).empty() ? "not nominated" : "nominated"; },
+          "nominated");
+      t_.OneOf(kOnlyIfNeeded, "the nominated node of the pod " + name, Nominated(name), NamesOf(choices.Candidates()));
+    }
+    int64_t node = must_wait ? IndexOf(Nominated(name)) : 0;
+    const auto count = [&] {
+      const std::vector<Value> victims = Victims();
+      if (!must_wait && !victims.empty()) node = victims.front()["node"].AsInt();
+      return std::ranges::count(choices.NodesWithout(victims), node) > 0 ? "enough" : "too small";
+    };
+    t_.Becomes(kMakesRoom, "the number of victims of the pod " + name, count, "enough");
+    if (must_wait) SendIntruders(pod, choices, node);
     return node;
+  }
+
+  // Other pods come to the nominated node while the victims terminate.
+  void SendIntruders(const Value& pod, const Choices& choices, int64_t node) {
+    const Value host = NamesOf({node})[0];
+    const auto send = [&](const Rule& rule, const Value& fields, const Value& expected) {
+      const Value drawn = fields.With("never", true).With("app", fields["app"].AsString("v"));
+      const Value selector = Obj({{"kubernetes.io/hostname", host}});
+      const std::string late = stage_.Create(Built(drawn).With({"spec", "nodeSelector"}, selector))["name"].str();
+      t_.Equal(rule, "the node of the later pod " + late, stage_.AwaitAnswer(late), expected);
+      if (has_withdrawn_) {
+        stage_.Meet(pod["name"].str(), "gone");
+        t_.Becomes(
+            kMeanwhile, "the node of the pod " + late + " after the deletion of the nominated pod",
+            [&] { return stage_.Latest(late)["spec"]["nodeName"]; }, host);
+      }
+      stage_.Meet(late, "gone");
+    };
+    const int64_t free = choices.RoomWithout(node, {});
+    if (free > 0 && choices.RoomWithout(node, Victims()) - free < pod["size"].AsInt()) {
+      has_withdrawn_ = is_last_ && choices.PlacesWithout(node, {}) > 0 && input_["retriesPromptly"].AsBool();
+      send(kMakesRoom, Obj({{"priority", pod["priority"].AsInt() - pod["size"].AsInt() % 2}, {"size", free}}),
+           kNowhere);
+    }
+    if (has_withdrawn_) return;
+    const std::string_view kind = pod["intruder"].AsString();
+    if (kind == "port" && pod["port"].AsBool()) send(kMakesRoom, Obj({{"port", true}}), kNowhere);
+    if (choices.PlacesWithout(node, {}) < 2) return;
+    if (kind == "harmless") send(kMeanwhile, Value::EmptyObject(), host);
+    if (kind == "important" && pod["priority"].AsInt() < 3)
+      send(kMeanwhile, Obj({{"priority", 3}, {"size", free}}), host);
+  }
+
+  // Pods that cannot preempt wait for one host port.
+  void CheckQueue() {
+    const auto create = [&](const Value& drawn) {
+      const Value pod = Built(drawn.With("never", true).With("app", "v"))
+                            .With({"spec", "nodeSelector"}, Obj({{"kubernetes.io/hostname", world_.aside}}))
+                            .With({"spec", "containers"}, Yaml("[{ports: [{containerPort: 39101, hostPort: 39101}]}]"));
+      const Value created = stage_.Create(pod);
+      stage_.AwaitAnswer(created["name"].str());
+      return created;
+    };
+    Value holder = create(Value::EmptyObject());
+    std::vector<Value> waiting;
+    for (const Value& pod : input_["queue"].items()) waiting.push_back(create(pod));
+    while (waiting.size() > 1) {
+      t_.Sleep(11s);  // longer than any back-off
+      stage_.Meet(holder["name"].str(), "gone");
+      const auto is_bound = [&](const Value& pod) { return IsBound(stage_.Latest(pod["name"].str())); };
+      t_.Becomes(
+          kOrder, "the number of bound pods",
+          [&] { return Value(static_cast<int64_t>(std::ranges::count_if(waiting, is_bound))); }, 1);
+      holder = *std::ranges::find_if(waiting, is_bound);
+      std::erase(waiting, holder);
+      for (const Value& pod : waiting) {
+        t_.InRange(kOrder, "the rank of the priority of a pod that still waits", pod["priority"].AsInt(), 0,
+                   holder["priority"].AsInt());
+      }
+    }
   }
 
   void Join(const Value& pod, const std::string& node) {
@@ -285,6 +359,11 @@ class Contest {
   }
 
   Value Nominated(const std::string& name) { return stage_.Latest(name)["status"]["nominatedNodeName"].str(); }
+
+  int64_t IndexOf(const Value& node) const {
+    return std::ranges::find(stage_.nodes(), node, [](const Value& each) { return each["name"]; }) -
+           stage_.nodes().begin();
+  }
 
   std::vector<Value> NamesOf(const std::vector<int64_t>& nodes) const {
     std::vector<Value> names;
@@ -306,6 +385,9 @@ class Contest {
   std::vector<Value> budgets_;
   int budgets_made_ = 0;
   int second_ = 10;
+  bool has_seen_event_ = false;
+  bool is_last_ = false;        // of the arrivals
+  bool has_withdrawn_ = false;  // the last arrival, after its nomination
 };
 
 }  // namespace
@@ -322,11 +404,14 @@ BEHAVIOUR("properties/scheduling/preemption") {
                            MustCreatePriorityClass(t, kLowestPriority + rank));
   }
   // A scheduler may reuse its results only while no other pod comes between equal ones. Simulated time costs nothing.
-  const int lanes = t.cluster().backend() == fixtures::Backend::kSim && !t.UnderFaults() ? 1 : 4;
-  const World world(
-      t, {.nodes = Arr({Yaml(kNode), Yaml(kNode)}), .lanes = lanes, .other_namespace = Value::EmptyObject()});
+  const int lanes = IsUndisturbedSimulation(t) ? 1 : 4;
+  const World world(t, {.nodes = Yaml(kNodes), .lanes = lanes, .other_namespace = Value::EmptyObject()});
+  // Earlier releases may take five minutes to retry a pod after the deletion of a nominated pod, of a pod that avoids
+  // it, or of one that only some of its terms select.
+  const bool retries_promptly = IsBundledOr(t, "1.37-");
+  const auto generate = [&](Draw& draw) { return DrawPreemption(draw).With("retriesPromptly", retries_promptly); };
   CheckOnStage(
-      t, world, {.generate = DrawPreemption, .outcomes = {"preempted", "unschedulable"}, .trials = 40},
+      t, world, {.generate = generate, .outcomes = {"preempted", "unschedulable"}, .trials = lanes == 1 ? 40 : 20},
       [&](Trial& trial, Stage& stage, const Value& input) { Contest(trial, stage, world, classes, input).Check(); });
 }
 

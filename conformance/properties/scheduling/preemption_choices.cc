@@ -1,6 +1,7 @@
 #include "conformance/properties/scheduling/preemption_choices.h"
 
 #include <algorithm>
+#include <map>
 
 namespace kp::conformance::scheduling {
 namespace {
@@ -10,6 +11,8 @@ using Pods = Choices::Pods;
 bool IsAmong(const Value& pod, const Pods& pods) {
   return std::ranges::any_of(pods, [&](const Value& each) { return each["name"] == pod["name"]; });
 }
+
+int64_t DomainOf(int64_t node, const Value& key) { return key == Value("zone") ? node / 2 : node; }
 
 int64_t Highest(const Pods& pods) {
   int64_t highest = 0;
@@ -32,14 +35,37 @@ int64_t Choices::RoomWithout(int64_t node, const Pods& gone) const {
   return room;
 }
 
+int64_t Choices::PlacesWithout(int64_t node, const Pods& gone) const {
+  const auto stays = [&](const Value& other) { return other["node"].AsInt() == node && !IsAmong(other, gone); };
+  return kPlaces - std::ranges::count_if(residents_, stays);
+}
+
+bool Choices::KeepsSkew(int64_t node, const Pods& gone) const {
+  const Value& spread = pod_["spread"];
+  if (spread.is_null()) return true;
+  std::map<int64_t, int64_t> counts;
+  for (const int64_t each : {0, 1, 2}) {
+    if (pod_["barred"] == Value(each) && spread["nodeAffinityPolicy"] == Value("Honor")) continue;
+    counts[DomainOf(each, spread["key"])] += std::ranges::count_if(residents_, [&](const Value& other) {
+      return other["node"].AsInt() == each && !IsAmong(other, gone) && Covered(spread, {other}) > 0;
+    });
+  }
+  const int64_t own = counts[DomainOf(node, spread["key"])] + Covered(spread, {pod_});
+  return std::ranges::all_of(counts,
+                             [&](const auto& other) { return own - other.second <= spread["maxSkew"].AsInt(); });
+}
+
 bool Choices::Fits(int64_t node, const Pods& gone) const {
+  if (pod_["barred"] == Value(node) || (node == 2 && pod_["intolerant"].AsBool())) return false;
+  if (PlacesWithout(node, gone) < 1 || !KeepsSkew(node, gone)) return false;
   bool has_needed = pod_["needs"].empty();
   for (const Value& other : residents_) {
     if (IsAmong(other, gone)) continue;
     const bool is_here = other["node"].AsInt() == node;
     const auto finds = [&](const Value& terms, const Value& found) {
       return std::ranges::any_of(terms.items(), [&](const Value& term) {
-        return term["app"] == found["app"] && (is_here || term["key"] == Value("zone"));
+        return term["app"] == found["app"] &&
+               DomainOf(node, term["key"]) == DomainOf(other["node"].AsInt(), term["key"]);
       });
     };
     if (finds(pod_["avoids"], other) || finds(other["avoids"], pod_)) return false;
@@ -50,7 +76,7 @@ bool Choices::Fits(int64_t node, const Pods& gone) const {
 }
 
 std::vector<int64_t> Choices::NodesWithout(const Pods& gone) const {
-  std::vector<int64_t> nodes = {0, 1};
+  std::vector<int64_t> nodes = {0, 1, 2};
   std::erase_if(nodes, [&](int64_t node) { return !Fits(node, gone); });
   return nodes;
 }
@@ -64,7 +90,7 @@ Pods Choices::Lower(int64_t node) const {
 }
 
 std::vector<int64_t> Choices::Candidates() const {
-  std::vector<int64_t> nodes = {0, 1};
+  std::vector<int64_t> nodes = {0, 1, 2};
   std::erase_if(nodes, [&](int64_t node) { return !Fits(node, Lower(node)); });
   return nodes;
 }

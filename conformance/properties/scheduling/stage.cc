@@ -4,6 +4,7 @@
 
 #include "conformance/behaviours/nodes/nodes.h"
 #include "conformance/behaviours/scheduling/priority_class.h"
+#include "conformance/known_deviations.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/base/strings.h"
@@ -84,12 +85,23 @@ std::vector<std::pair<Judged, size_t>> ClosestPairs(const std::vector<Value>& no
 
 }  // namespace
 
+bool IsUndisturbedSimulation(Context& t) {
+  return t.cluster().backend() == fixtures::Backend::kSim && !t.UnderFaults();
+}
+
+bool IsBundledOr(Context& t, std::string_view releases) {
+  const auto response = t.Raw("GET", "/version");
+  const Result<Value> body = api::ParseJson(response.ok() ? response->body : "");
+  const std::string version = body.ok() ? (*body)["gitVersion"].str() : "";
+  return version.ends_with("+kubeproof") || HasVersion(releases, version);
+}
+
 World::World(Context& t, const WorldOptions& options)
     : is_shared(options.lanes == 0), domain(t.UniqueName("w") + ".kubeproof.test") {
   if (!MayRegisterNodes(t)) t.NotApplicable({reports::Reason::kCapability, "needs disruption", "disruption"});
   (void)t.ns();
   if (!options.other_namespace.is_null()) {
-    other_namespace = t.UniqueName("kp");
+    other_namespace = t.ns() + "-x";  // a look-alike
     t.MustCreate(client::kNamespaces, WithLabels(Named(other_namespace), options.other_namespace));
     t.Eventually("the second namespace has its default ServiceAccount", [&] {
       return t.GetAt({client::kServiceAccounts, other_namespace, "default", ""}).ok();
@@ -133,7 +145,8 @@ std::vector<Value> Stage::ListStrangers() {
 }
 
 Value Stage::Filled(const Value& value) const {
-  std::vector<std::pair<std::string, std::string>> names = {{"$W", world_.domain}, {"$OTHER", world_.other_namespace}};
+  std::vector<std::pair<std::string, std::string>> names = {
+      {"$W", world_.domain}, {"$OTHER", world_.other_namespace}, {"$L", std::to_string(t_.lane())}};
   for (size_t i = 0; i < nodes_.size(); ++i) names.emplace_back("$" + std::to_string(i), nodes_[i]["name"].str());
   return Replaced(value, names);
 }
@@ -153,7 +166,7 @@ Value Stage::Manifest(const Value& pod, const std::string& name) const {
     }
   }
   // A node becomes unreachable if faults keep the test from renewing its Lease.
-  for (const char* key : {"kubeproof.test/bare", "node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}) {
+  for (const char* key : {kBare, "node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}) {
     manifest = Tolerating(manifest, key);
   }
   if (pod.Has("node")) {
@@ -182,13 +195,21 @@ void Stage::Populate(const Value& pods) {
 }
 
 client::ObjectRef Stage::RefOf(const std::string& name) {
-  const auto pod = std::ranges::find(pods_, name, [](const Value& each) { return each["name"].str(); });
+  const auto pod =
+      std::ranges::find(pods_, std::string_view(name), [](const Value& each) { return each["name"].AsString(); });
   return {kPods, pod == pods_.end() ? t_.ns() : (*pod)["namespace"].str(), name, ""};
 }
 
 void Stage::PatchStatus(const std::string& name, const Value& status) {
-  t_.Must(t_.Patch(kPods, name, client::PatchType::kStrategic, Obj({{"status", status}}), "status"),
-          "patch the status of " + name);
+  if (RefOf(name).ns == t_.ns()) {
+    t_.Must(t_.Patch(kPods, name, client::PatchType::kStrategic, Obj({{"status", status}}), "status"),
+            "patch the status of " + name);
+    return;
+  }
+  const std::string target = client::PathOf(RefOf(name)) + "/status";
+  const std::string patch = api::ToJson(Obj({{"status", status}}));
+  const auto response = t_.Raw("PATCH", target, "application/strategic-merge-patch+json", "", patch);
+  t_.Expect(response.ok() && response->status == 200, target + " can be patched");
 }
 
 void Stage::Meet(const std::string& name, const Value& fate) {
@@ -213,18 +234,25 @@ void Stage::Meet(const std::string& name, const Value& fate) {
 
 // The scheduler may handle pending pods ahead of those with a node. It cannot bind a pod before it has seen the pod
 // that this one must be near.
-void Stage::Sync() {
+void Stage::Sync(const Value& node_labels) {
   const Value flag = Obj({{"flag", NextName()}});
   Create(Obj({{"labels", flag}, {"spec", Obj({{"nodeName", world_.aside}})}}));
   const Value term = Obj({{"topologyKey", kHostname}, {"labelSelector", Obj({{"matchLabels", flag}})}});
   const Value spec =
-      Obj({{"nodeSelector", Obj({{kHostname, world_.aside}})}})
+      Obj({{"nodeSelector", node_labels.With(kHostname, world_.aside)}})
           .With({"affinity", "podAffinity", "requiredDuringSchedulingIgnoredDuringExecution"}, Arr({term}));
   const std::string name = Create(Obj({{"spec", spec}}))["name"].str();
   t_.Eventually("a pod is bound next to the pod that its affinity requires", [&] { return IsBound(Latest(name)); });
 }
 
+void Stage::SyncNodes() {
+  const Value mark = Obj({{world_.domain + "/mark-" + std::to_string(t_.lane()), NextName()}});
+  t_.MustPatch(client::kNodes, world_.aside, client::PatchType::kMerge, Value().With({"metadata", "labels"}, mark));
+  Sync(mark);
+}
+
 Value Stage::Latest(const std::string& name) {
+  if (const client::ObjectRef ref = RefOf(name); ref.ns != t_.ns()) return t_.Must(t_.GetAt(ref), "get pods/" + name);
   if (watch_->ended()) t_.Inconclusive("the watch of the pods has ended");
   const std::vector<WatchRecord>& events = watch_->events();
   const auto last = std::find_if(events.rbegin(), events.rend(), [&](const WatchRecord& event) {

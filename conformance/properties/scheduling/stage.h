@@ -1,8 +1,8 @@
 // The invented Nodes that the trials of a model share, and the pods of one trial on them.
 //
 // A drawn pod has the members `labels` and `spec`, and optionally `namespace`. Its containers need no name and no
-// image. Drawn values may contain $W for a domain that only these Nodes use, $OTHER for a second namespace, and $0 to
-// $9 for the names of the Nodes.
+// image. Drawn values may contain $W for a domain that only these Nodes use, $OTHER for a second namespace, $L for
+// the number of the lane, and $0 to $9 for the names of the Nodes.
 #pragma once
 
 #include <functional>
@@ -21,6 +21,14 @@ namespace kp::conformance::scheduling {
 inline constexpr int kLowestPriority = -2147483647 - 1;
 // The answer of the scheduler for a pod that it reports as unschedulable.
 inline constexpr char kNowhere[] = "none";
+
+// The key of the taint that BareNode gives to each node.
+inline constexpr char kBare[] = "kubeproof.test/bare";
+
+// Whether waiting costs nothing, and all components answer at once.
+bool IsUndisturbedSimulation(Context& t);
+// Whether the cluster is the bundled one, or a release of Kubernetes in a range such as "1.34-".
+bool IsBundledOr(Context& t, std::string_view releases);
 
 struct WorldOptions {
   // Each has optional `labels`, `taints`, `unschedulable`, `capacity` and `allocatable`. The label $W/host is added.
@@ -73,8 +81,10 @@ class Stage {
   // "Failed", or a map of new labels. Call Sync afterwards.
   void Populate(const Value& pods);
   void Meet(const std::string& name, const Value& fate);
-  // Returns when the scheduler has seen all earlier changes of pods and Nodes.
-  void Sync();
+  // Returns when the scheduler has seen all earlier changes of pods, and the Nodes of the world.
+  void Sync() { Sync(Value::EmptyObject()); }
+  // The same, and also all earlier changes of Nodes.
+  void SyncNodes();
 
   // Lets the pod arrive, and compares its node with the verdicts of `judge`, which has none where the text is silent.
   // The pod may go to all forbidden nodes, which it prefers, and to the allowed one that its `choice` picks. One pod
@@ -90,7 +100,7 @@ class Stage {
   Value Create(const Value& pod);
   std::string AwaitAnswer(const std::string& name);
   void Admit(const Value& pod, const std::string& node);
-  // The last state of a pod of the trial's namespace that the watch has shown.
+  // The last state of a pod that the watch has shown. A pod of another namespace is read instead.
   Value Latest(const std::string& name);
   void PatchStatus(const std::string& name, const Value& status);
 
@@ -100,6 +110,7 @@ class Stage {
   void Run(FunctionRef<void()> check);
 
  private:
+  void Sync(const Value& node_labels);
   std::string Ask(const Value& pod, const std::set<size_t>& asked, const Value& preferred, const std::string& name);
   client::ObjectRef RefOf(const std::string& name);
   std::vector<Value> ListStrangers();

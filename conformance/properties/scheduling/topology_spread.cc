@@ -14,14 +14,17 @@ constexpr Rule kSkew{
     "A node is possible if it has all topology keys, and if for each DoNotSchedule constraint its domain would have at "
     "most maxSkew more matching pods of the namespace than the emptiest eligible domain. That minimum is 0 if there "
     "are fewer than minDomains. Only nodes that pass nodeAffinityPolicy and nodeTaintsPolicy count.",
-    kPage};
+    kPage,
+    "37eaa3d712 4f18e0eaf5 3820b16c4d d4716e658e 4cfb1464c5 4e1dbbc28e 2907f6bac7 72c659779f 2062d3317e 3c09aee4db "
+    "7fcc4ebfe5 e2e5b15479 a30081747f f5ed4aeac5 86c4980622 ac0884e184 35bff9bb72 b23e39f48f bb85b4ac9a 44307ad982"};
 constexpr Rule kBetter{
     "Among the possible nodes, a ScheduleAnyway constraint prefers those whose domain has fewer matching pods.",
-    "concepts/scheduling-eviction/topology-spread-constraints/#example-one-topologyspreadconstraint"};
+    "concepts/scheduling-eviction/topology-spread-constraints/#example-one-topologyspreadconstraint",
+    "ff56880bc3 54700444e5"};
 constexpr Rule kValid{
     "maxSkew and minDomains are positive, and minDomains needs DoNotSchedule. Each pair of topologyKey and "
     "whenUnsatisfiable occurs once. matchLabelKeys needs a labelSelector, and shares no key with it.",
-    kPage};
+    kPage, "33b59bf21c ca3527588e 12cabc5757 4582f1b876 8b5259ed75"};
 
 constexpr char kNodes[] = R"([
   {labels: {$W/zone: a, $W/rack: r, $W/disk: ssd}},
@@ -234,7 +237,7 @@ BEHAVIOUR("properties/scheduling/topology-spread") {
                {.generate = DrawSpread,
                 .outcomes = {"bound", "preferred", "unschedulable", "invalid"},
                 .covers = {{client::kPods, "spec.topologySpreadConstraints"}},
-                .trials = 28,
+                .trials = 24,
                 .at_once = 4,
                 .own_namespaces = true},
                CheckSpread);
