@@ -55,7 +55,7 @@
 
 - name: scheduler-ignores-relabelled-pods
   breaks: new labels of a scheduled pod cause no retry
-  by: [scheduling/retry/when-a-scheduled-pod-is-relabelled]
+  by: [scheduling/retry/when-a-scheduled-pod-is-relabelled, properties/scheduling/obstacles]
   in: reference/scheduler/scheduler_events.cc
   replace: was_there && same_labels && same_stay
   with: was_there && (same_labels || same_stay) && same_stay

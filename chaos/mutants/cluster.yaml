@@ -61,7 +61,7 @@
   replace: if (all_have_some && !near.empty()) return near;
 - name: pod-takes-nothing-from-its-class
   breaks: the overhead of a RuntimeClass is not that of its pods
-  by: [pods/runtime/takes-over-what-its-class-says]
+  by: [pods/runtime/takes-over-what-its-class-says, properties/scheduling/classes]
   in: reference/apiserver/kinds/core/pod/pod_runtime.cc
   replace: if (!overhead["podFixed"].empty()) out = out.With("overhead", overhead["podFixed"]);
 - name: runtime-class-is-unchecked

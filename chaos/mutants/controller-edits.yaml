@@ -300,7 +300,7 @@
   replace: old.IsBeingDeleted() == now.IsBeingDeleted() &&
 - name: longest-toleration-decides
   breaks: a pod stays for the longest of its tolerationSeconds
-  by: [pods/eviction/the-least-tolerated-of-several-taints-decides]
+  by: [pods/eviction/the-least-tolerated-of-several-taints-decides, properties/scheduling/node-taints]
   in: reference/controllers/taint_eviction.cc
   replace: std::min(shortest.value_or(time), time)
   with: std::max(shortest.value_or(time), time)

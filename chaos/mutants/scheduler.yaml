@@ -192,7 +192,7 @@
   replace: if (users_ > 0) return {kInUse};
 - name: scheduler-piles-up-replicas
   breaks: all replicas of a controller go to the emptiest node
-  by: [scheduling/spread/replicas-go-to-different-nodes]
+  by: [scheduling/spread/replicas-go-to-different-nodes, properties/scheduling/default-spread]
   in: reference/scheduler/default_spread.cc
   function: ScoreDefaultSpread
   insert: return nullptr;

@@ -1,6 +1,6 @@
 - name: pod-tolerations-are-unchecked
   breaks: a toleration without a key compares a value
-  by: [validation/pods/tolerations]
+  by: [validation/pods/tolerations, properties/scheduling/validation]
   in: reference/apiserver/kinds/core/pod/pod_tolerations.cc
   function: void CheckTolerations(
   insert: return;

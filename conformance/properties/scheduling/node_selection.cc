@@ -9,31 +9,30 @@ namespace kp::conformance::scheduling {
 namespace {
 
 constexpr Rule kSelector{"A pod goes only to nodes that have all labels of its nodeSelector.",
-                         "concepts/scheduling-eviction/assign-pod-node/#nodeselector"};
+                         "concepts/scheduling-eviction/assign-pod-node/#nodeselector", "414cf9031b b1db4aa5bc"};
 constexpr Rule kAffinity{
     "A pod goes only to nodes that meet all requirements of at least one term of its required node affinity. An empty "
     "term matches no node.",
-    "reference/kubernetes-api/workload-resources/pod-v1/#NodeAffinity"};
+    "reference/kubernetes-api/workload-resources/pod-v1/#NodeAffinity",
+    "dcba8e0e5b 43b2635f04 3e8a300ac9 b27386ec1f 3b8d78e4fb 427a316ef2 f27fb95f0f 8ac3111234 dd5f17e7a3 5f72d5cf72 "
+    "ca26dd46a7 f76beb7249 4c6c6fd6a1 17b72a8de9 ca7c85841a e5135760ee 7b117054f2"};
 constexpr Rule kTaints{
     "A pod goes only to nodes whose NoSchedule and NoExecute taints it tolerates, by key, value and effect.",
-    "concepts/scheduling-eviction/taint-and-toleration/#concepts"};
+    "concepts/scheduling-eviction/taint-and-toleration/#concepts",
+    "b798af2437 bdbb408b14 bb0f09b142 86866b53f0 087d58ebf5 77928f693e 53326e16f1 7de7341ee1 785c908d01 585eeefba3 "
+    "733744eee1 f787b292eb 135c3e98e4 a029c3662c"};
 constexpr Rule kCordon{"An unschedulable node gets only pods that tolerate the taint node.kubernetes.io/unschedulable.",
-                       "concepts/workloads/controllers/daemonset/#taints-and-tolerations"};
+                       "concepts/workloads/controllers/daemonset/#taints-and-tolerations", "c684719811"};
 constexpr Rule kPossible{
     "A pod can go to each node that it selects and whose taints it tolerates. Preferences exclude no node.",
-    "concepts/scheduling-eviction/assign-pod-node/#node-affinity"};
+    "concepts/scheduling-eviction/assign-pod-node/#node-affinity", "e93b5d5174 5cc6ec51a4"};
 constexpr Rule kBetter{
     "Among the possible nodes, a pod prefers the one with the greatest sum of the weights of its matching preferred "
     "terms, and avoids PreferNoSchedule taints that it does not tolerate.",
-    "concepts/scheduling-eviction/assign-pod-node/#node-affinity-weight"};
-constexpr Rule kValidWeight{"The weight of a preferred term is between 1 and 100.",
-                            "concepts/scheduling-eviction/assign-pod-node/#node-affinity-weight"};
+    "concepts/scheduling-eviction/assign-pod-node/#node-affinity-weight",
+    "8bf17de514 fa4a8b8a6f 58163931f0 028d321b45"};
 constexpr Rule kComparison{"Gt requires that the pod's value is greater than the node's label, and Lt that it is less.",
                            "concepts/scheduling-eviction/assign-pod-node/#operators"};
-constexpr Rule kValidValues{"In and NotIn need values, Exists and DoesNotExist take none, and Gt and Lt take one.",
-                            "reference/kubernetes-api/common-definitions/node-selector-requirement/"};
-constexpr Rule kValidToleration{"A toleration without a key needs the operator Exists, and that takes no value.",
-                                "concepts/scheduling-eviction/taint-and-toleration/#concepts"};
 
 constexpr char kNodes[] = R"([
   {labels: {$W/a: '5', $W/b: x}},
@@ -42,13 +41,14 @@ constexpr char kNodes[] = R"([
   {labels: {$W/b: '5'}, taints: [{key: $W/a, value: x, effect: NoSchedule}]},
   {labels: {$W/a: '05', $W/b: x}, taints: [{key: $W/a, effect: NoExecute}]},
   {labels: {$W/a: ''}, taints: [{key: $W/a, value: x, effect: NoExecute}, {key: $W/a, value: z, effect: NoSchedule}]},
-  {labels: {$W/a: '9'}, taints: [{key: $W/a, value: x, effect: PreferNoSchedule}, {key: $W/b, effect: NoSchedule}]},
+  {labels: {$W/a: '9', $W/b: '4294967297'},
+   taints: [{key: $W/a, value: x, effect: PreferNoSchedule}, {key: $W/b, effect: NoSchedule}]},
   {labels: {$W/a: '5'}, unschedulable: true}])";
 
 Value DrawRequirement(Draw& draw) {
   const std::string op = draw.Text("operator", {"In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"});
   const Value requirement = Obj({{"key", draw.Pick("key", {"$W/a", "$W/a", "$W/b"})}, {"operator", op}});
-  if (op.ends_with("In")) return requirement.With("values", draw.Subset("values", {"5", "x", "", "10"}, 1));
+  if (op.ends_with("In")) return requirement.With("values", draw.Subset("values", {"5", "x", "", "10", "X"}, 1));
   if (op.size() > 2) return requirement;
   return requirement.With("values",
                           Arr({draw.Pick("bound", {"5", "0", "4", "6", "9", "10", "010", "4294967296", "x"})}));
@@ -85,10 +85,12 @@ Value DrawPreference(Draw& draw) {
 
 Value DrawToleration(Draw& draw) {
   Value toleration = Value::EmptyObject();
-  draw.Set(toleration, "key", {"$W/a", "$W/a", "$W/a", "$W/b", "node.kubernetes.io/unschedulable", nullptr});
+  draw.Set(toleration, "key",
+           {"$W/a", "$W/a", "$W/a", "$W/a", "$W/b", "$W/A", "$W/aa", "node.kubernetes.io/unschedulable", nullptr});
   draw.Set(toleration, "operator", {"Exists", "Equal", nullptr});
   if (!toleration.Has("key")) toleration = toleration.With("operator", "Exists");
-  if (toleration["operator"] != Value("Exists")) draw.Set(toleration, "value", {nullptr, "x", "x", "z"});
+  if (toleration["operator"] != Value("Exists"))
+    draw.Set(toleration, "value", {nullptr, "x", "x", "x", "z", "X", "xx"});
   draw.Set(toleration, "effect", {nullptr, nullptr, "NoSchedule", "NoExecute", "PreferNoSchedule"});
   if (toleration["effect"] == Value("NoExecute")) draw.Set(toleration, "tolerationSeconds", {nullptr, 3600, 0});
   return toleration;
@@ -98,7 +100,8 @@ Value DrawArrival(Draw& draw) {
   Value spec = Obj({{"tolerations", draw.List("tolerations", 0, 4, DrawToleration)}});
   if (draw.Flag("selects", 4)) {
     draw.Set(spec, "nodeSelector",
-             {Yaml("{}"), Yaml("{$W/a: '5'}"), Yaml("{$W/b: x}"), Yaml("{$W/b: ''}"), Yaml("{$W/a: '5', $W/b: x}")});
+             {Yaml("{}"), Yaml("{$W/a: '5'}"), Yaml("{$W/b: x}"), Yaml("{$W/b: ''}"), Yaml("{$W/b: X}"),
+              Yaml("{$W/a: '5', $W/b: x}")});
   }
   if (!draw.Flag("anywhere", 3)) {
     spec = spec.With({"affinity", "nodeAffinity", kRequired, "nodeSelectorTerms"}, draw.List("terms", 1, 3, DrawTerm));
@@ -111,23 +114,7 @@ Value DrawArrival(Draw& draw) {
 }
 
 Value DrawSelection(Draw& draw) {
-  const auto requirement = [](Draw& inner) {
-    return inner
-        .Pick("flaw",
-              {Yaml("{operator: In}"), Yaml("{operator: NotIn, values: []}"), Yaml("{operator: Exists, values: [x]}"),
-               Yaml("{operator: DoesNotExist, values: [x]}"), Yaml("{operator: Gt}"),
-               Yaml("{operator: Lt, values: ['1', '2']}"), Yaml("{operator: Equal, values: [x]}")})
-        .With("key", "$W/a");
-  };
-  const auto toleration = [](Draw& inner) {
-    return inner.Pick("flaw", {Yaml("{operator: Equal}"), Yaml("{effect: NoSchedule}"),
-                               Yaml("{key: $W/a, operator: Exists, value: x}")});
-  };
-  return Obj({{"arrivals", draw.List("arrivals", 1, 40, DrawArrival)},
-              {"invalidRequirements", draw.List("invalidRequirements", 0, 3, requirement)},
-              {"invalidTolerations", draw.List("invalidTolerations", 0, 2, toleration)},
-              {"invalidWeight", draw.Pick("invalidWeight", {nullptr, 0, 101})},
-              {"compares", draw.Flag("compares", 4)}});
+  return Obj({{"arrivals", draw.List("arrivals", 1, 40, DrawArrival)}, {"compares", draw.Flag("compares", 4)}});
 }
 
 Value PodRequiring(const Value& requirement) {
@@ -165,14 +152,6 @@ bool Outranks(const Value& spec, const Value& node, const Value& rival) {
 }
 
 void CheckSelection(Trial&, Stage& stage, const Value& input) {
-  for (const Value& each : input["invalidRequirements"].items()) stage.Refuse(PodRequiring(each), kValidValues);
-  for (const Value& each : input["invalidTolerations"].items()) {
-    stage.Refuse(Value().With({"spec", "tolerations"}, Arr({each})), kValidToleration);
-  }
-  if (!input["invalidWeight"].is_null()) {
-    const Value term = Obj({{"weight", input["invalidWeight"]}, {"preference", Value::EmptyObject()}});
-    stage.Refuse(Value().With({"spec", "affinity", "nodeAffinity", kPreferred}, Arr({term})), kValidWeight);
-  }
   stage.Sync();
   for (const Value& pod : input["arrivals"].items()) {
     const auto outranks = [&](const Value& node, const Value& rival) { return Outranks(pod["spec"], node, rival); };
@@ -192,9 +171,9 @@ void CheckSelection(Trial&, Stage& stage, const Value& input) {
 BEHAVIOUR("properties/scheduling/node-selection") {
   CheckOnStage(t, World(t, {.nodes = Yaml(kNodes)}),
                {.generate = DrawSelection,
-                .outcomes = {"bound", "preferred", "unschedulable", "invalid"},
+                .outcomes = {"bound", "preferred", "unschedulable"},
                 .covers = {{client::kPods, "spec.affinity.nodeAffinity"}, {client::kPods, "spec.tolerations"}},
-                .trials = 18,
+                .trials = 15,
                 .at_once = 6},
                CheckSelection);
 }
