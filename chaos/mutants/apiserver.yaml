@@ -1021,7 +1021,7 @@
     }
 - name: quota-knows-old-names-alone
   breaks: limits that begin with count/ have no effect
-  by: [config/quota/counts-objects-of-any-kind]
+  by: [config/quota/counts-objects-of-any-kind, properties/admission/object-counts]
   in: reference/api/policy/quota_use.cc
   replace: return limit == resource;
   with: return false;

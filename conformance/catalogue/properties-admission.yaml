@@ -5,8 +5,8 @@
   source:
     - https://kubernetes.io/docs/concepts/policy/limit-range/
     - https://kubernetes.io/docs/concepts/workloads/pods/pod-qos/
-  given: one or two LimitRanges with any defaults and constraints for containers, pods and claims
-  when: claims, and pods with any init containers, sidecars, overhead and pod-level resources, are created
+  given: up to three LimitRanges with any defaults and constraints for containers, pods and claims
+  when: claims, and pods with any init containers, sidecars, overhead and pod-level resources, are created or updated, and the ranges change
   then: containers get the defaults, exactly the objects within all constraints are admitted, and the QoS class follows
   runs_on: [sim, process, remote]
 
@@ -21,16 +21,24 @@
 - id: properties/admission/object-quotas
   level: must
   source: ["https://kubernetes.io/docs/concepts/policy/resource-quotas/#quota-on-object-count"]
-  given: ResourceQuotas for Services and their node ports, for claims and their storage, or for the number of other objects
+  given: ResourceQuotas for Services and their node ports, for claims and their storage, or for the devices of ResourceClaims
   when: such objects are created, edited and deleted, and a quota is edited or replaced
   then: status.used is the usage of the objects in scope, and exactly the requests that would exceed a limit are forbidden
+  runs_on: [sim, process, remote]
+
+- id: properties/admission/object-counts
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/policy/resource-quotas/#quota-on-object-count"]
+  given: a ResourceQuota for the number of objects of any one resource, such as Secrets, Jobs or ResourceQuotas
+  when: such objects are created, kept by finalizers and deleted, and the quota is edited or replaced
+  then: status.used is their number, and exactly the creations that would exceed the limit are forbidden
   runs_on: [sim, process, remote]
 
 - id: properties/admission/quota-validation
   level: must
   source: ["https://kubernetes.io/docs/concepts/policy/resource-quotas/#quota-scopes"]
-  given: a ResourceQuota with any scope, operator, values and resource
-  when: it is created
+  given: a ResourceQuota with any name, scopes, operators, values and resources
+  when: it is created or updated
   then: it is invalid exactly if these do not go together
   runs_on: [sim, process, remote]
 

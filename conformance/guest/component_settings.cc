@@ -32,7 +32,7 @@ constexpr NamedSwitch kNeededPlugins[] = {
     {"NodeRestriction", "auth/node/writes-only-about-itself auth/node/reads-what-its-pods-use"},
     {"PersistentVolumeClaimResize", "storage/claim/grows-only-"},
     {"PodSecurity", "pods/standards/ properties/admission/pod-security"},
-    {"ResourceQuota", "config/quota/ properties/admission/quotas properties/admission/object-quotas"},
+    {"ResourceQuota", "config/quota/ properties/admission/quotas properties/admission/object-"},
     {"RuntimeClass",
      "pods/runtime/ config/quota/charges-defaults- properties/admission/limit-ranges properties/admission/quotas"},
     {"TaintNodesByCondition", "nodes/registration/keeps-pods-away-"},

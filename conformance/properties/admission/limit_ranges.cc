@@ -1,8 +1,9 @@
-// The defaults and the constraints of LimitRanges, in dry runs.
+// The defaults and the constraints of LimitRanges.
 #include <algorithm>
 #include <tuple>
 
-#include "conformance/properties/admission/pod_resources.h"
+#include "conformance/properties/admission/limit_range_inputs.h"
+#include "conformance/properties/admission/neighbour.h"
 #include "conformance/trials/model.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/quantity.h"
@@ -13,108 +14,30 @@ namespace {
 constexpr Rule kAdmission{
     "Containers get the defaults of a LimitRange for their missing amounts. An object is then admitted exactly if it "
     "meets the min, max and maxLimitRequestRatio of every LimitRange.",
-    "concepts/policy/limit-range/#constraints-on-resource-limits-and-requests"};
+    "concepts/policy/limit-range/#constraints-on-resource-limits-and-requests",
+    "3a8bbc97f6 4824d77564 f4550e7950 746a3a616a e74d976f96 cecd0d748b a6d049d614 71f5c8bcf9 4c5e9a25a6 a52e41c55a "
+    "4e30ce02c7 ff226380e5 83868efc75 c733d700cd 64d7e54094 162c9bba5a"};
+constexpr Rule kExistingPod{"A LimitRange leaves existing pods as they are.",
+                            "concepts/policy/limit-range/#constraints-on-resource-limits-and-requests", "f80a8a4858"};
+constexpr Rule kRecorded{"A pod has the annotation kubernetes.io/limit-ranger exactly if it has got defaults.",
+                         "reference/labels-annotations-taints/#kubernetes-io-limit-ranger", "2915cd586a"};
+constexpr Rule kEqualDefaults{
+    "An item needs a type. For huge pages and devices, its default and its defaultRequest must be equal.",
+    "tasks/administer-cluster/manage-resources/cpu-constraint-namespace/#create-a-limitrange-and-a-pod", "974e840847"};
 constexpr Rule kImplied{
     "A LimitRange keeps its amounts. The max of a Container is its missing default, which is its missing "
     "defaultRequest.",
-    "tasks/administer-cluster/manage-resources/cpu-constraint-namespace/#create-a-limitrange-and-a-pod"};
-constexpr Rule kQos{"The QoS class follows from the requests and limits of CPU and memory.",
-                    "concepts/workloads/pods/pod-qos/#quality-of-service-classes"};
+    "tasks/administer-cluster/manage-resources/cpu-constraint-namespace/#create-a-limitrange-and-a-pod",
+    "21066dc60b a45025d3ac 6c67483eb4 0c22d1fe67"};
+constexpr Rule kQos{
+    "The QoS class follows from the requests and limits of CPU and memory.",
+    "concepts/workloads/pods/pod-qos/#quality-of-service-classes",
+    "08b1f68907 639b9f34d6 259fd38938 1dffa1cd76 5999c35176 94938ca980 379e4bffd1 7c26b84b98 ad0a5ff5e6 8ec15ad1ee "
+    "3a7ec45375"};
 constexpr std::string_view kIgnoresOverhead = "limit-range-ignores-overhead";
 constexpr std::string_view kRoundsRatio = "limit-range-rejects-the-exact-ratio";
-
-// Validation requires the order min, defaultRequest, default, max, and a ratio of at most max / min.
-Value DrawBounds(Draw& draw, Value item, const std::string& resource) {
-  const std::string type = item["type"].str();
-  const int64_t times = type == "Pod" ? draw.Between("times", 1, 4) : 1;
-  const int64_t min = draw.Pick("min", {0, 0, 0, 500, 1000, 2000}).AsInt() * times;
-  const int64_t request = std::max(min, draw.Pick("defaultRequest", {1000, 2000}).AsInt());
-  const int64_t limit = request + draw.Pick("default", {0, 1000, 2000}).AsInt();
-  const int64_t max = std::max(limit, draw.Pick("max", {3000, 4000, 5000}).AsInt() * times);
-  const int64_t ratio = draw.Flag("has ratio", 3) ? draw.Pick("ratio", {2000, 1000, 1500, 3000, 2007}).AsInt() : 0;
-  const auto set = [&](const char* bound, int64_t count) {
-    item = item.With({bound, resource}, AmountOf(resource, count));
-  };
-  if (min > 0) set("min", min);
-  if (draw.Flag("has max") || (type != "Container" && min == 0 && (ratio == 0 || type != "Pod"))) set("max", max);
-  if (type == "Container" && draw.Flag("has defaultRequest")) set("defaultRequest", request);
-  if (type == "Container" && draw.Flag("has default")) set("default", limit);
-  const bool has_ratio = ratio > 0 && type != "PersistentVolumeClaim" && ratio * min <= 1000 * max;
-  return has_ratio ? item.With({"maxLimitRequestRatio", resource}, std::to_string(ratio) + "m") : item;
-}
-
-Value DrawRange(Draw& draw, const Value& resources) {
-  Value types = draw.Pick(
-      "types", {Arr({"Container"}), Arr({"Pod"}), Arr({"Container"}), Arr({"Pod"}), Arr({"Pod", "Container"})});
-  if (draw.Flag("claims", 3)) types = types.Append("PersistentVolumeClaim");
-  size_t next = 0;
-  return draw.List("limits", types.size(), types.size(), [&](Draw& in) {
-    Value item = Obj({{"type", types[next++]}});
-    const Value names = item["type"] == Value("PersistentVolumeClaim") ? Arr({"storage"}) : resources;
-    size_t used = 0;
-    in.List("resources", 1, names.size(), [&](Draw& of) { return item = DrawBounds(of, item, names[used++].str()); });
-    return item;
-  });
-}
-
-// Changes one amount of one container, so that the container or the pod is at one of the bounds, or next to it.
-Value DrawNearBound(Draw& draw, const Value& spec, const Value& range) {
-  std::vector<std::tuple<Value, std::string, std::string>> bounds;
-  for (const Value& item : range.items()) {
-    for (const char* bound : {"min", "max", "maxLimitRequestRatio"}) {
-      for (const api::Member& each : item[bound].members()) {
-        if (each.key.text() != "storage") bounds.emplace_back(item, bound, each.key.text());
-      }
-    }
-  }
-  if (bounds.empty() || spec.Has("resources")) return spec;
-  Value item;
-  std::string bound;
-  std::string name;
-  std::tie(item, bound, name) = bounds[static_cast<size_t>(draw.Between("bound", 0, std::ssize(bounds) - 1))];
-  const int64_t chosen = draw.Between("container", 0, std::ssize(ContainersOf(spec)) - 1);
-  const char* list = bound == "min" ? "requests" : "limits";
-  const auto with_amount = [&](int64_t count) {
-    int64_t index = 0;
-    return WithResources(spec, [&](const Value& resources) {
-      if (index++ != chosen) return resources;
-      const Value all = resources.With({list, name}, AmountOf(name, count));
-      const bool is_ordered = !all["limits"].Has(name) || Milli(all["requests"][name]) <= Milli(all["limits"][name]);
-      return is_ordered ? all : all.With({bound == "min" ? "limits" : "requests", name}, AmountOf(name, count));
-    });
-  };
-  const int64_t unit = Milli(AmountOf(name, 1));
-  const auto measure = [&](const Value& pod, const char* of) {
-    const Value part = item["type"] == Value("Pod") ? pod : ContainersOf(pod)[static_cast<size_t>(chosen)];
-    return EffectiveAmount(part, of, name, {kSidecarsAddToInit}).value_or(0) / unit;
-  };
-  constexpr int64_t kHuge = 1'000'000;
-  const int64_t target = bound.ends_with("Ratio") ? measure(spec, "requests") * Milli(item[bound][name]) / 1000
-                                                  : Milli(item[bound][name]) / unit;
-  const int64_t count = target + draw.Pick("distance", {0, bound == "min" ? -1 : 1}).AsInt() -
-                        (measure(with_amount(kHuge), list) - kHuge);
-  return count > 0 ? with_amount(count) : spec;
-}
-
-Value DrawNamespace(Draw& draw, const PodFeatures& features) {
-  const Value resources = draw.Pick("resources", {Arr({"cpu"}), Arr({"memory"}), Arr({"cpu", "memory"}),
-                                                  Arr({"memory", "cpu"}), Arr({"ephemeral-storage", "cpu"})});
-  // Defaults can compete only for the first resource.
-  int count = 0;
-  const Value ranges = draw.List("ranges", 1, draw.Flag("may have two") ? 2 : 1, [&](Draw& in) {
-    return DrawRange(in, count++ == 0 ? resources : Arr({resources[0]}));
-  });
-  const auto pod = [&](Draw& in) {
-    const Value spec = DrawPodResources(in, resources, features);
-    return in.Flag("anywhere", 3) ? spec
-                                  : DrawNearBound(in, spec, ranges[in.Flag("last range") ? ranges.size() - 1 : 0]);
-  };
-  const auto claim = [](Draw& in) {
-    return in.Pick("storage", {1000, 499, 500, 999, 1999, 2000, 3000, 3001, 4000, 4001, 5000, 5001});
-  };
-  return Obj(
-      {{"ranges", ranges}, {"pods", draw.List("pods", 6, 18, pod)}, {"claims", draw.List("claims", 1, 7, claim)}});
-}
+// Kubernetes may remember the ranges of a namespace for 30 seconds after the last one has gone.
+constexpr Duration kRangeLag = 45s;
 
 // In rising order of precedence. A missing amount may be rejected.
 enum class Verdict : unsigned char { kAdmitted, kEither, kForbidden };
@@ -184,12 +107,15 @@ Value WithDefaults(const Value& resources, const std::vector<Value>& items, int 
 
 std::vector<Value> AllowedResults(const std::vector<Value>& items, const Value& sent, const Reading& reading) {
   std::vector<Value> allowed;
-
-  for (int order = 0; order < 4; ++order) {
+  const bool may_compete =
+      std::ranges::count_if(items, [](const Value& item) { return item.Has("defaultRequest"); }) > 1;
+  for (int order = 0; order < (may_compete ? 4 : 1); ++order) {
     const Value spec =
         WithResources(sent, [&](const Value& resources) { return WithDefaults(resources, items, order); });
     bool is_invalid = false;
     for (const Value& container : ContainersOf(spec)) {
+      const Value& own = container["resources"];
+      is_invalid = is_invalid || Milli(own["requests"][kDeviceResource]) != Milli(own["limits"][kDeviceResource]);
       for (const api::Member& limit : container["resources"]["limits"].members()) {
         is_invalid = is_invalid || Milli(container["resources"]["requests"][limit.key.text()]) > Milli(limit.value);
       }
@@ -219,68 +145,235 @@ void CheckStored(Trial& t, const Value& sent, const Value& stored) {
   }
 }
 
-void CheckClaim(Trial& t, Judge& judge, const Value& items, const Value& storage) {
-  const Value claim =
-      Named(t.Name("claim"))
-          .With("spec", Yaml("{accessModes: [ReadWriteOnce]}").With({"resources", "requests", "storage"}, storage));
-  const auto create = [&] {
-    return Value(VerdictOf(t.Create(client::kPersistentVolumeClaims, claim, {.dry_run = true})));
-  };
-  const auto allowed = [&](const Reading&) {
-    const auto admits = [&](const Value& each) {
-      return Milli(storage) >= Milli(each["min"]["storage"]) &&
-             (!each.Has("max") || Milli(storage) <= Milli(each["max"]["storage"]));
-    };
-    return std::vector<Value>{std::ranges::all_of(items.items(), admits) ? "admitted" : "forbidden"};
-  };
-  t.Saw("claim " + judge.Await(kAdmission, "a claim of " + storage.str(), create, allowed).str());
+void CheckDefaults(Trial& t, const Value& item) {
+  const std::string_view name = item["default"].members()[0].key.text();
+  const bool may_differ = name == "cpu" || name == "ephemeral-storage";
+  const bool is_valid = !item["type"].is_null() && (may_differ || item["default"] == item["defaultRequest"]);
+  const Value range = Named(t.Name("tried")).With({"spec", "limits"}, Arr({item}));
+  t.Equal(kEqualDefaults, "a LimitRange with " + api::ToJson(item),
+          VerdictOf(t.Create(client::kLimitRanges, range, {.dry_run = true})), is_valid ? "admitted" : "invalid");
 }
 
-void CheckNamespace(Trial& t, const Value& input, const PodFeatures& features) {
-  Judge judge(t, {kSidecarsAddToInit, kIgnoresOverhead, kRoundsRatio});
-  std::vector<Value> items;
-  Value for_claims;
-  for (size_t i = 0; i < input["ranges"].size(); ++i) {
-    const Value& sent = input["ranges"][i];
-    const Value range =
-        t.MustCreate(client::kLimitRanges, Named(t.Name(std::to_string(i))).With({"spec", "limits"}, sent));
-    for (size_t k = 0; k < sent.size(); ++k) {
-      items.push_back(range["spec"]["limits"][k]);
-      CheckStored(t, sent[k], items.back());
-      if (sent[k]["type"] == Value("PersistentVolumeClaim")) for_claims = for_claims.Append(sent[k]);
+std::vector<Value> ClaimVerdicts(const std::vector<Value>& items, const Value& count) {
+  const int64_t storage = Milli(AmountOf("storage", count.AsInt()));
+  const auto admits = [&](const Value& each) {
+    return storage >= Milli(each["min"]["storage"]) &&
+           (!each["max"].Has("storage") || storage <= Milli(each["max"]["storage"]));
+  };
+  return {std::ranges::all_of(items, admits) ? "admitted" : "forbidden"};
+}
+
+// No volume matches it. Its limit is no request.
+Value ClaimOfSize(Trial& t, std::string_view stem, const Value& count) {
+  Value spec = Yaml("{accessModes: [ReadWriteOnce], storageClassName: ''}")
+                   .With({"selector", "matchLabels", "trial"}, t.prefix())
+                   .With({"resources", "requests", "storage"}, AmountOf("storage", count.AsInt()));
+  if (count.AsInt() % 2000 < 1000) spec = spec.With({"resources", "limits", "storage"}, "9Gi");
+  return Named(t.Name(stem)).With("spec", spec);
+}
+
+// The items with one amount changed. A min or a default falls by one unit, a max rises by one, and a ratio goes.
+Value Nudged(const Value& items, size_t choice) {
+  std::vector<Value> variants;
+  for (size_t i = 0; i < items.size(); ++i) {
+    for (const api::Member& bound : items[i].members()) {
+      for (const api::Member& amount : bound.value.members()) {
+        const std::string_view kind = bound.key.text();
+        const std::string_view name = amount.key.text();
+        const int64_t count = Milli(amount.value) / Milli(AmountOf(name, 1)) + (kind == "max" ? 1 : -1);
+        variants.push_back(items.WithItem(i, kind.ends_with("Ratio")
+                                                 ? items[i].Without({kind, name})
+                                                 : items[i].With({kind, name}, AmountOf(name, count))));
+      }
     }
   }
-  for (const Value& spec : input["pods"].items()) {
+  return variants.empty() ? items : variants[choice % variants.size()];
+}
+
+class RangePlay {
+ public:
+  RangePlay(Trial& t, const Value& input, const PodFeatures& features)
+      : t_(t), input_(input), features_(features), judge_(t, {kSidecarsAddToInit, kIgnoresOverhead, kRoundsRatio}) {}
+
+  void Run(int64_t release) {
+    CheckDefaults(t_, input_["both defaults"]);
+    if (input_["neighbour"].AsBool() && IsCalmSimulation(t_)) {
+      CreateNextDoor(t_, client::kLimitRanges, Named(NameAt(0)).With("spec", Yaml(R"({limits: [
+          {type: Container, max: {cpu: 1m}}, {type: PersistentVolumeClaim, max: {storage: 1}}]})")));
+    }
+    const Value& existing = input_["existing"];
+    Value pod;
+    if (!existing.is_null()) {
+      pod = CreateFirst(client::kPods, UnscheduledPod(t_.Name("old"), existing["pod"], features_));
+      CreateFirst(client::kPersistentVolumeClaims, ClaimOfSize(t_, "old", existing["claim size"]));
+    }
+    ranges_.resize(input_["ranges"].size());
+    for (size_t i = 0; i < ranges_.size(); ++i) CreateRange(i, input_["ranges"][i]);
+    for (const Value& spec : input_["pods"].items()) CheckPod(spec);
+    const bool has_claims = std::ranges::count(ClaimVerdicts(Items(), 0), "forbidden") > 0 ||
+                            std::ranges::count(ClaimVerdicts(Items(), 9000), "forbidden") > 0;
+    for (size_t i = 0; i < (has_claims ? input_["claims"].size() : 1); ++i) CheckClaim(input_["claims"][i]);
+    if (!existing.is_null()) CheckUpdates(pod, existing["claim size"]);
+    for (const Value& spec : existing["new sizes"].items()) {
+      if (release >= 33) CheckResize(spec);
+    }
+    for (const Value& change : input_["changes"].items()) {
+      const std::vector<Value> before = Items();
+      Change(change);
+      if (Items() != before) CheckAffected(before);
+    }
+    judge_.Finish();
+  }
+
+ private:
+  // The order of the names differs from that of the creations.
+  std::string NameAt(size_t place) const { return t_.Name(std::to_string((place + input_["pods"].size()) % 3)); }
+
+  std::vector<Value> Items() const {
+    std::vector<Value> all;
+    for (const Value& range : ranges_) all.insert(all.end(), range.items().begin(), range.items().end());
+    return all;
+  }
+
+  // The ranges of the previous trial may still be in a cache.
+  Value CreateFirst(const client::Resource& resource, const Value& object) {
+    Value stored;
+    const auto create = [&] {
+      const Context::ApiResult result = t_.Create(resource, object);
+      if (result.ok()) stored = *result;
+      return Value(VerdictOf(result));
+    };
+    judge_.Await(
+        kAdmission, "an object without a LimitRange", create,
+        [](const Reading&) { return std::vector<Value>{"admitted"}; }, kRangeLag);
+    return stored;
+  }
+
+  void Note(size_t place, const Value& sent, const Value& stored) {
+    ranges_[place] = stored["spec"]["limits"];
+    for (size_t k = 0; k < sent.size(); ++k) CheckStored(t_, sent[k], ranges_[place][k]);
+  }
+
+  void CreateRange(size_t place, const Value& sent) {
+    Note(place, sent, t_.MustCreate(client::kLimitRanges, Named(NameAt(place)).With({"spec", "limits"}, sent)));
+  }
+
+  void Change(const Value& change) {
+    const std::string action = change["do"].str();
+    const auto place = static_cast<size_t>(change["target"].AsInt());
+    if (ranges_[place].is_null()) return;
+    if (action == "delete" || action == "recreate") {
+      // Elsewhere, the deletion of the last range could cost kRangeLag.
+      if (action == "delete" && Items().size() == ranges_[place].size() && !IsCalmSimulation(t_)) return;
+      t_.MustDelete(client::kLimitRanges, NameAt(place));
+      ranges_[place] = Value();
+      if (action == "recreate") CreateRange(place, change["range"]);
+      return;
+    }
+    const Value sent =
+        action == "nudge" ? Nudged(ranges_[place], static_cast<size_t>(change["amount"].AsInt())) : change["range"];
+    const Context::ApiResult result = t_.Patch(client::kLimitRanges, NameAt(place), client::PatchType::kMerge,
+                                               Value().With({"spec", "limits"}, sent));
+    if (action == "nudge" && VerdictOf(result) == "invalid") return;  // the amounts have lost their order
+    Note(place, sent, t_.Must(result, "edit a LimitRange"));
+  }
+
+  // Repeats a few of the requests whose results the change has altered.
+  void CheckAffected(const std::vector<Value>& before) {
+    const std::vector<Value> items = Items();
+    int left = 2;
+    for (const Value& spec : input_["pods"].items()) {
+      if (left == 0 || AllowedResults(before, spec, {}) == AllowedResults(items, spec, {})) continue;
+      --left;
+      CheckPod(spec);
+      t_.Saw("changed");
+    }
+    for (const Value& count : input_["claims"].items()) {
+      if (ClaimVerdicts(before, count) != ClaimVerdicts(items, count)) return CheckClaim(count);
+    }
+  }
+
+  void CheckPod(const Value& spec) {
     Value made;
     const auto create = [&] {
       const Context::ApiResult result =
-          t.Create(client::kPods, UnscheduledPod(t.Name("pod"), spec, features), {.dry_run = true});
+          t_.Create(client::kPods, UnscheduledPod(t_.Name("pod"), spec, features_), {.dry_run = true});
       made = result.ok() ? *result : Value();
       return result.ok() ? AmountsOf(made["spec"]) : Value(VerdictOf(result));
     };
-    const Value result = judge.Await(kAdmission, "the result for the pod " + api::ToJson(spec), create,
-                                     [&](const Reading& reading) { return AllowedResults(items, spec, reading); });
-    t.Saw(made.is_null() ? result.str() : made["status"]["qosClass"].str());
-    if (made.is_null()) continue;
-    if (result != AmountsOf(WithResources(spec, WithImpliedRequests))) t.Saw("defaulted");
-    t.OneOf(kQos, "the QoS class of the pod " + api::ToJson(spec), made["status"]["qosClass"],
-            {QosClassOf(made["spec"]), QosClassOf(made["spec"], true)});
+    const std::string pod = "the pod " + api::ToJson(spec);
+    const Value result = judge_.Await(
+        kAdmission, "the result for " + pod, create,
+        [&](const Reading& reading) { return AllowedResults(Items(), spec, reading); }, kRangeLag);
+    t_.Saw(made.is_null() ? result.str() : made["status"]["qosClass"].str());
+    if (made.is_null()) return;
+    const bool is_defaulted = result != AmountsOf(WithResources(spec, WithImpliedRequests));
+    if (is_defaulted) t_.Saw("defaulted");
+    t_.Equal(kRecorded, "the presence of the annotation on " + pod,
+             made["metadata"]["annotations"].Has("kubernetes.io/limit-ranger"), is_defaulted);
+    t_.OneOf(kQos, "the QoS class of " + pod, made["status"]["qosClass"],
+             {QosClassOf(made["spec"]), QosClassOf(made["spec"], true)});
   }
-  for (const Value& count : input["claims"].items()) {
-    if (!for_claims.empty()) CheckClaim(t, judge, for_claims, AmountOf("storage", count.AsInt()));
+
+  std::string AwaitClaim(const std::string& what, const Value& count, FunctionRef<Context::ApiResult()> request) {
+    return judge_
+        .Await(
+            kAdmission, what + " of " + api::ToJson(count) + "Mi", [&] { return Value(VerdictOf(request())); },
+            [&](const Reading&) { return ClaimVerdicts(Items(), count); }, kRangeLag)
+        .str();
   }
-  judge.Finish();
-}
+
+  void CheckClaim(const Value& count) {
+    const Value claim = ClaimOfSize(t_, "claim", count);
+    t_.Saw("claim " + AwaitClaim("a claim", count,
+                                 [&] { return t_.Create(client::kPersistentVolumeClaims, claim, {.dry_run = true}); }));
+  }
+
+  void CheckUpdates(const Value& pod, const Value& count) {
+    const auto label = [&](const client::Resource& resource) {
+      return t_.Patch(resource, t_.Name("old"), client::PatchType::kMerge,
+                      Yaml("{metadata: {labels: {edited: 'yes'}}}"), "", {.dry_run = true});
+    };
+    const Context::ApiResult labelled = label(client::kPods);
+    t_.Equal(kExistingPod, "the result of a label on the pod",
+             labelled.ok() ? AmountsOf((*labelled)["spec"]) : Value(VerdictOf(labelled)), AmountsOf(pod["spec"]));
+    t_.Saw("update " +
+           AwaitClaim("an update of a claim", count, [&] { return label(client::kPersistentVolumeClaims); }));
+  }
+
+  // A resize is invalid if it changes the QoS class, or another resource than CPU and memory.
+  void CheckResize(const Value& spec) {
+    if (spec == input_["existing"]["pod"]) return;
+    const Value patch = Value().With({"spec", "containers"}, Arr({spec["containers"][0].With("name", "c0")}));
+    const auto resize = [&] {
+      return Value(VerdictOf(
+          t_.Patch(client::kPods, t_.Name("old"), client::PatchType::kStrategic, patch, "resize", {.dry_run = true})));
+    };
+    const auto allowed = [&](const Reading& reading) {
+      const bool is_within = OfPod(Items(), spec, reading) == Verdict::kAdmitted;
+      return std::vector<Value>{is_within ? "admitted" : "forbidden", "invalid"};
+    };
+    t_.Saw("resize " + judge_.Await(kAdmission, "a resize to " + api::ToJson(spec), resize, allowed, kRangeLag).str());
+  }
+
+  Trial& t_;
+  const Value& input_;
+  const PodFeatures& features_;
+  Judge judge_;
+  std::vector<Value> ranges_;  // the stored items of each; null after a deletion
+};
 
 }  // namespace
 
 BEHAVIOUR("properties/admission/limit-ranges") {
   const PodFeatures features = PreparePods(t);
-  CheckModel(t, {.generate = [&](Draw& draw) { return DrawNamespace(draw, features); },
-                 .check = [&](Trial& trial, const Value& input) { CheckNamespace(trial, input, features); },
-                 .outcomes = {"forbidden", "defaulted", "Guaranteed", "Burstable", "claim admitted", "claim forbidden"},
+  const int64_t release = ReleaseOf(t);
+  CheckModel(t, {.generate = [&](Draw& draw) { return DrawLimitRangeTrial(draw, features); },
+                 .check = [&](Trial& trial, const Value& input) { RangePlay(trial, input, features).Run(release); },
+                 .outcomes = {"forbidden", "defaulted", "changed", "Guaranteed", "Burstable", "claim admitted",
+                              "claim forbidden"},
                  .covers = {{client::kLimitRanges, "spec"}},
-                 .trials = 60,
+                 .trials = IsCalmSimulation(t) ? 60 : 40,
                  .at_once = 3,
                  .own_namespaces = true});
 }

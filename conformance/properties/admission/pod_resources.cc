@@ -55,6 +55,7 @@ PodFeatures PreparePods(Context& t) {
 Value AmountOf(std::string_view resource, int64_t count) {
   if (resource.ends_with("cpu")) return std::to_string(count) + "m";
   if (resource.ends_with("hugepages-2Mi")) return std::to_string(2 * count) + "Mi";
+  if (resource.ends_with("hugepages-32Mi")) return std::to_string(32 * count) + "Mi";
   return std::to_string(count) + (resource.ends_with("memory") || resource.ends_with("storage") ? "Mi" : "");
 }
 
@@ -72,7 +73,9 @@ Value DrawPodResources(Draw& draw, const Value& resources, const PodFeatures& fe
     }
     // Huge pages require one of these.
     const bool has_compute = all["limits"].Has("cpu") || all["limits"].Has("memory");
-    if (!has_compute) all = all.Without({"limits", "hugepages-2Mi"}).Without({"requests", "hugepages-2Mi"});
+    for (const char* pages : {"hugepages-2Mi", "hugepages-32Mi"}) {
+      if (!has_compute) all = all.Without({"limits", pages}).Without({"requests", pages});
+    }
     return Obj({{"resources", all}});
   };
   const auto container = [&](Draw& in) { return sized(in, 1); };
@@ -80,10 +83,10 @@ Value DrawPodResources(Draw& draw, const Value& resources, const PodFeatures& fe
   const auto init_container = [&](Draw& in) {
     return in.Flag("sidecar") ? container(in).With("restartPolicy", "Always") : sized(in, in.Between("times", 1, 3));
   };
-  Value spec = Obj({{"containers", draw.List("containers", 1, 2, container)}});
+  Value spec = Obj({{"containers", draw.List("containers", 1, draw.Flag("many", 4) ? 4 : 2, container)}});
   if (draw.Flag("init")) spec = spec.With("initContainers", draw.List("initContainers", 1, 3, init_container));
   if (draw.Flag("overhead", 6)) spec = spec.With("overhead", features.overhead);
-  if (!draw.Flag("pod level", 6) || !features.has_pod_level) return spec;
+  if (!draw.Flag("pod level", 5) || !features.has_pod_level) return spec;
   // The amounts of the pod are never below the sums of its containers.
   for (const Value& resource : resources.items()) {
     const std::string name = resource.str();

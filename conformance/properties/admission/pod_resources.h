@@ -13,6 +13,8 @@
 namespace kp::conformance {
 
 inline constexpr std::string_view kSidecarsAddToInit = "sidecars-add-to-later-init-containers";
+inline constexpr std::string_view kReleasesStorage = "quota-releases-ephemeral-storage-of-terminal-pods";
+inline constexpr const char* kDeviceResource = "kubeproof.test/device";
 
 // The features of the cluster that generated pods may use.
 struct PodFeatures {
@@ -24,7 +26,7 @@ struct PodFeatures {
 // Creates the RuntimeClass. Ends the test as not applicable if admission adds containers or resources to pods.
 PodFeatures PreparePods(Context& t);
 
-// `count` thousandths of a CPU, mebibytes of memory or storage, or items of another resource.
+// `count` thousandths of a CPU, mebibytes of memory or storage, huge pages, or items of another resource.
 Value AmountOf(std::string_view resource, int64_t count);
 // In thousandths of the resource's unit.
 int64_t Milli(const Value& quantity);
