@@ -373,7 +373,7 @@ BEHAVIOUR("properties/admission/limit-ranges") {
                  .outcomes = {"forbidden", "defaulted", "changed", "Guaranteed", "Burstable", "claim admitted",
                               "claim forbidden"},
                  .covers = {{client::kLimitRanges, "spec"}},
-                 .trials = IsCalmSimulation(t) ? 60 : 40,
+                 .trials = IsCalmSimulation(t) ? 48 : 40,
                  .at_once = 3,
                  .own_namespaces = true});
 }

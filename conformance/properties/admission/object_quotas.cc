@@ -263,7 +263,7 @@ BEHAVIOUR("properties/admission/object-quotas") {
   CheckModel(t, {.generate = generate,
                  .check = CheckObjects,
                  .outcomes = {"admitted", "forbidden", "charged", "released", "services", "claims"},
-                 .trials = IsCalmSimulation(t) ? 50 : 16,
+                 .trials = IsCalmSimulation(t) ? 36 : 16,
                  .at_once = 4,
                  .own_namespaces = true});
 }

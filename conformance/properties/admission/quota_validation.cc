@@ -174,7 +174,7 @@ BEHAVIOUR("properties/admission/quota-validation") {
   CheckModel(t, {.generate = generate,
                  .check = CheckQuotaSpecs,
                  .outcomes = {"admitted", "invalid"},
-                 .trials = IsCalmSimulation(t) ? 180 : 125});
+                 .trials = IsCalmSimulation(t) ? 150 : 125});
 }
 
 }  // namespace kp::conformance

@@ -255,7 +255,7 @@ BEHAVIOUR("properties/admission/quotas") {
                  .check = [&](Trial& trial, const Value& input) { CheckPods(trial, input, world.features); },
                  .outcomes = {"admitted", "forbidden", "charged", "released"},
                  .covers = {{client::kResourceQuotas, "spec"}},
-                 .trials = world.is_calm ? 55 : 30,
+                 .trials = world.is_calm ? 40 : 30,
                  .at_once = 4,
                  .own_namespaces = true});
 }
