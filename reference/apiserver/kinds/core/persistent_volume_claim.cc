@@ -162,7 +162,8 @@ FieldCauses ValidateStatus(const Value& object, const Value&) {
   for (const char* list : {"allocatedResources", "allocatedResourceStatuses"}) {
     for (const api::Member& entry : status[list].members()) {
       const std::string_view name = entry.key.text();
-      if (name == "storage" || name.find('/') != std::string_view::npos) continue;
+      const bool is_custom = name.find('/') != name.npos && name.find("kubernetes.io/") == name.npos;
+      if (name == "storage" || is_custom) continue;
       causes.push_back(api::NotSupportedCause(api::ChildPath("status", list), Value(name), {"storage"}));
     }
   }
