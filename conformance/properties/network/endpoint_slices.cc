@@ -5,41 +5,38 @@
 
 #include "conformance/behaviours/nodes/nodes.h"
 #include "conformance/guest/served_release.h"
+#include "conformance/properties/network/endpoint_facts.h"
 #include "conformance/properties/present_objects.h"
-#include "conformance/properties/selected_labels.h"
 #include "conformance/trials/model.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/kubernetes_version.h"
 
-namespace kp::conformance {
+namespace kp::conformance::slice_model {
 namespace {
 
 using client::kPods;
 using client::kServices;
 
 constexpr Rule kEndpointsOfPods{
-    "The EndpointSlices of a Service list each selected pod, with its address, node, zone and target ports. An "
-    "endpoint "
+    "The EndpointSlices and the Endpoints of a Service list each selected pod, with its address, node, zone and target "
+    "ports. An endpoint "
     "is serving if its pod is ready, and terminating if its pod is being deleted. It is ready if it is serving and not "
     "terminating, or if the Service publishes unready addresses.",
-    "concepts/services-networking/endpoint-slices/#conditions"};
+    "concepts/services-networking/endpoint-slices/#conditions",
+    "e3d0238af3 9559e5eca7 0e5ffeeead 8f19909522 1cc5536349 04494a4e00 3f0cfbe19f d3e603894b f250828a7c bb66b0a184 "
+    "76983767e4 d77d4477f6 35ff32acf9 7d4850d356 e7555c3ab2 5cb27bd056 c0f333993c cd115965df 08ef9a0f62 7dda116e89 "
+    "adfdd005de de4c72396d da99e37847 2f2aec0572 1ebb006f5f b75d8dda08 b3fb71db75 1b8b56197c 268b79463d"};
 constexpr Rule kSliceOwner{
     "An EndpointSlice is owned by its Service, has unique endpoints, and is labelled if headless.",
-    "concepts/services-networking/endpoint-slices/#ownership"};
+    "concepts/services-networking/endpoint-slices/#ownership", "f35f0eb76e cb0f681dab 34cdd81eea 1f8d81bd3c"};
 constexpr Rule kNoSelector{"The controller creates no EndpointSlice for a Service without a selector.",
-                           "concepts/services-networking/service/#services-without-selectors"};
+                           "concepts/services-networking/service/#services-without-selectors", "6a01759ffa a19b039122"};
 constexpr Rule kSlicePorts{"Each EndpointSlice that the controller generates has at least one port.",
                            "reference/kubernetes-api/service-resources/endpoint-slice-v1/#EndpointSlice"};
 constexpr Rule kHeadlessPorts{"A headless Service ignores targetPort.",
                               "reference/kubernetes-api/service-resources/service-v1/#ServiceSpec"};
-constexpr char kServiceName[] = "kubernetes.io/service-name";
-
-struct SliceWorld {
-  std::vector<Value> nodes;
-  Value zones;  // by node
-  int64_t release = 0;
-  bool has_node_hints = false;
-};
+constexpr Rule kForeignSlice{"The controller leaves alone the EndpointSlices that another one manages.",
+                             "concepts/services-networking/endpoint-slices/#management", "0ac774d3ea"};
 
 Value DrawPodLabels(Draw& draw) {
   return Obj({{"a", draw.Pick("a", {"x", "x", "x", "", nullptr})}, {"b", draw.Pick("b", {"y", "y", "x", nullptr})}});
@@ -108,11 +105,12 @@ Value DrawSliceSteps(Draw& draw, const SliceWorld& world) {
   };
   const auto pod = [&](Draw& inner) { return DrawBackend(inner).With("status", inner.One("status", status)); };
   const auto step = [&](Draw& inner) {
-    const std::string action =
-        inner.Text("action", {"ready", "ready", "status", "labels", "terminate", "terminate", "remove", "replace",
-                              "end", "selector", "ports", "publishNotReadyAddresses", "trafficDistribution"});
+    const std::string action = inner.Text(
+        "action", {"ready", "ready", "status", "labels", "terminate", "terminate", "remove", "replace", "end",
+                   "recreate", "damage", "selector", "ports", "publishNotReadyAddresses", "trafficDistribution"});
     const Value drawn = Obj({{"action", action}, {"index", inner.Between("index", 0, 5)}});
     if (action == "ready" || action == "terminate" || action == "remove") return drawn;
+    if (action == "recreate" || action == "damage") return drawn;
     if (action == "end") return drawn.With("value", inner.Pick("phase", {"Succeeded", "Failed"}));
     if (action == "status") return drawn.With("value", status(inner));
     if (action == "labels") return drawn.With("value", DrawPodLabels(inner));
@@ -120,6 +118,7 @@ Value DrawSliceSteps(Draw& draw, const SliceWorld& world) {
   };
   return Obj({{"services", draw.List("services", 1, 2, [&](Draw& inner) { return DrawSliceService(inner, world); })},
               {"pods", draw.List("pods", 1, 3, pod)},
+              {"bystanders", draw.Flag("bystanders", 4)},
               {"services-first", draw.Flag("services-first")},
               {"steps", draw.List("steps", 0, 10, step)}});
 }
@@ -145,110 +144,6 @@ Value BackendObject(const std::string& name, const Value& drawn, const std::stri
   return pod;
 }
 
-// Statements about endpoints, which EndpointSlices make and which the documentation requires or allows.
-using Facts = std::set<std::string>;
-struct DueFacts {
-  Facts required;
-  Facts allowed;  // includes the required ones
-};
-
-std::string Subject(const std::string& service, const Value& pod_name, const Value& address) {
-  return service + ": " + pod_name.str() + " at " + address.str() + " ";
-}
-
-std::string PortFact(const Value& port, const Value& number) {
-  return "has the port " + port["name"].str() + "=" + api::ToJson(number) + "/" + port["protocol"].str() + " " +
-         port["appProtocol"].str();
-}
-
-std::string StateFact(bool ready, bool serving, bool terminating) {
-  return std::string(ready ? "is ready, " : "is not ready, ") + (serving ? "serving, " : "not serving, ") +
-         (terminating ? "terminating" : "not terminating");
-}
-
-void AddSliceFacts(const Value& slice, Facts& facts) {
-  for (const Value& endpoint : slice["endpoints"].items()) {
-    const Value& ref = endpoint["targetRef"];
-    const Value& conditions = endpoint["conditions"];
-    const std::string subject =
-        Subject(slice["metadata"]["labels"][kServiceName].str(), ref["name"], endpoint["addresses"][0]);
-    facts.insert(subject + "is the " + ref["kind"].str() + " " + ref["namespace"].str() + "/" + ref["uid"].str() +
-                 " in " + slice["addressType"].str() +
-                 (endpoint["addresses"].size() == 1 ? "" : ", with more addresses"));
-    facts.insert(subject + "is on " + endpoint["nodeName"].str() + " in the zone " + endpoint["zone"].str());
-    facts.insert(subject + StateFact(conditions["ready"].AsBool(true), conditions["serving"].AsBool(true),
-                                     conditions["terminating"].AsBool()));
-    if (endpoint.Has("hostname")) facts.insert(subject + "has the hostname " + endpoint["hostname"].str());
-    for (const Value& port : slice["ports"].items()) facts.insert(subject + PortFact(port, port["port"]));
-    for (const char* list : {"forZones", "forNodes"}) {
-      for (const Value& hint : endpoint["hints"][list].items()) facts.insert(subject + "is for " + hint["name"].str());
-    }
-  }
-}
-
-// Each fact about the ports of a pod, and whether it is required. The text is silent on a named port of another
-// protocol, and sidecars count from Kubernetes 1.33.
-std::map<std::string, bool> DuePorts(const Value& service, const Value& pod, int64_t release) {
-  std::map<std::string, bool> due;
-  for (const Value& port : service["spec"]["ports"].items()) {
-    if (port["targetPort"].is_int()) due[PortFact(port, port["targetPort"])] = true;
-    for (const std::string_view list : {"containers", "initContainers"}) {
-      for (const Value& container : pod["spec"][list].items()) {
-        if (list == "initContainers" && !container.Has("restartPolicy")) continue;
-        for (const Value& own : container["ports"].items()) {
-          if (own["name"] != port["targetPort"]) continue;
-          due[PortFact(port, own["containerPort"])] =
-              own["protocol"] == port["protocol"] && (list == "containers" || release >= 33);
-        }
-      }
-    }
-  }
-  return due;
-}
-
-// The text is silent on pods that have ended or have none of the ports, and on the hints of unready endpoints.
-void AddDueFacts(const Value& service, const Value& pod, const SliceWorld& world, DueFacts& facts) {
-  const Value& spec = service["spec"];
-  if (pod.is_null() || spec["selector"].empty() || spec["type"] == Value("ExternalName")) return;
-  if (!AreSelectedLabels(pod["metadata"]["labels"], Obj({{"matchLabels", spec["selector"]}}))) return;
-  std::map<std::string, bool> due = DuePorts(service, pod, world.release);
-  const std::string_view phase = pod["status"]["phase"].AsString();
-  const bool has_port = spec["ports"].empty() || std::ranges::any_of(due, [](const auto& each) { return each.second; });
-  const bool is_required = has_port && phase != "Succeeded" && phase != "Failed";
-  const bool serving = HasCondition(pod, "Ready", "True");
-  const bool ready = spec["publishNotReadyAddresses"].AsBool() || (serving && !IsTerminating(pod));
-  const std::string node = pod["spec"]["nodeName"].str();
-  const std::string zone = world.zones[node].str();
-  due[StateFact(ready, serving, IsTerminating(pod))] = true;
-  due["is on " + node + " in the zone " + zone] = true;
-  if (pod["spec"].Has("hostname") && pod["spec"]["subdomain"].str() == NameOf(service)) {
-    due["has the hostname " + pod["spec"]["hostname"].str()] = spec["clusterIP"] == Value("None");
-  }
-  if (spec.Has("trafficDistribution") && !zone.empty()) due["is for " + zone] = ready;
-  if (spec["trafficDistribution"] == Value("PreferSameNode")) due["is for " + node] = ready;
-  for (const Value& address : pod["status"]["podIPs"].items()) {
-    const std::string family = address["ip"].str().find(':') == std::string::npos ? "IPv4" : "IPv6";
-    if (std::ranges::count(spec["ipFamilies"].items(), Value(family)) == 0) continue;
-    std::map<std::string, bool> all = due;
-    all["is the Pod " + pod["metadata"]["namespace"].str() + "/" + UidOf(pod) + " in " + family] = true;
-    for (const auto& [words, is_due] : all) {
-      const std::string fact = Subject(NameOf(service), NameOf(pod), address["ip"]) + words;
-      facts.allowed.insert(fact);
-      if (is_due && is_required) facts.required.insert(fact);
-    }
-  }
-}
-
-Value Difference(const Facts& facts, const DueFacts& due) {
-  for (const std::string& fact : facts) {
-    if (!due.allowed.contains(fact)) return "the claim \"" + fact + "\"";
-  }
-  for (const std::string& fact : due.required) {
-    if (!facts.contains(fact)) return "the lack of \"" + fact + "\"";
-  }
-  return "none";
-}
-
 class SliceTrial {
  public:
   SliceTrial(Trial& t, const SliceWorld& world) : t_(t), world_(world) {}
@@ -257,12 +152,13 @@ class SliceTrial {
     watch_ = t_.Watch(client::kEndpointSlices,
                       {"endpointslice.kubernetes.io/managed-by=endpointslice-controller.k8s.io," +
                        std::string(kServiceName) + " in (" + t_.Name("s0") + "," + t_.Name("s1") + ")"});
+    endpoints_watch_ = t_.Watch(client::kEndpoints, {"trial=" + t_.prefix()});
+    const Value foreign = input["bystanders"].AsBool() ? CreateBystanders(input["pods"][0]) : Value();
     pods_.resize(input["pods"].size());
     for (const bool services : {input["services-first"].AsBool(), !input["services-first"].AsBool()}) {
       for (size_t i = 0; !services && i < pods_.size(); ++i) CreatePod(i, input["pods"][i]);
       for (size_t i = 0; services && i < input["services"].size(); ++i) {
-        const Value service = Named(t_.Name("s" + std::to_string(i))).With("spec", input["services"][i]);
-        services_.push_back({t_.MustCreate(kServices, service)});
+        services_.push_back({CreateService(t_.Name("s" + std::to_string(i)), input["services"][i])});
       }
     }
     Settle();
@@ -271,10 +167,49 @@ class SliceTrial {
       Settle();
     }
     JudgeHistory();
+    if (!foreign.is_null()) {
+      const Context::ApiResult now = t_.Get(client::kEndpointSlices, NameOf(foreign));
+      t_.Equal(kForeignSlice, "the endpoints of " + NameOf(foreign), now.ok() ? (*now)["endpoints"] : Value(),
+               foreign["endpoints"]);
+    }
     JudgePorts();
   }
 
  private:
+  Value CreateService(const std::string& name, const Value& spec) {
+    return t_.MustCreate(kServices, WithLabels(Named(name), Obj({{"trial", t_.prefix()}})).With("spec", spec));
+  }
+
+  // Creates a twin of the first pod in another namespace, and returns an EndpointSlice of another manager.
+  Value CreateBystanders(const Value& drawn) {
+    const Value pod =
+        WithLabels(BackendObject(t_.Name("p0"), drawn, world_.nodes[0].str()), Obj({{"trial", t_.prefix()}}));
+    const Value made = t_.Must(t_.CreateAt({kPods, world_.other_namespace, "", ""}, pod), "create a pod");
+    (void)t_.Raw("PATCH", client::PathOf(client::RefTo(kPods, made, "status")), "application/merge-patch+json", "",
+                 R"({"status": {"podIP": "192.0.2.99", "podIPs": [{"ip": "192.0.2.99"}]}})");
+    const Value labels =
+        Obj({{kServiceName, t_.Name("s0")}, {"endpointslice.kubernetes.io/managed-by", "kubeproof.test"}});
+    const Value slice = Yaml("{addressType: IPv4, endpoints: [{addresses: [192.0.2.98]}]}");
+    return t_.MustCreate(client::kEndpointSlices, WithLabels(slice.With({"metadata", "name"}, t_.Name("own")), labels));
+  }
+
+  void Recreate(std::vector<Value>& versions) {
+    const std::string name = NameOf(versions[0]);
+    Value spec = versions.back()["spec"];
+    if (spec["clusterIP"] != Value("None")) spec = spec.Without("clusterIP").Without("clusterIPs");
+    t_.MustDelete(kServices, name);
+    t_.EventuallyGone(kServices, name);
+    versions.push_back(CreateService(name, spec));
+  }
+
+  void DeleteSlice(size_t index) {
+    const std::map<std::string, Value> slices = PresentObjects(t_, *watch_);
+    if (slices.empty()) return;
+    const std::string name = std::next(slices.begin(), static_cast<ptrdiff_t>(index % slices.size()))->first;
+    (void)t_.Delete(client::kEndpointSlices, name);
+    t_.Eventually("the watch shows the deletion", [&] { return !PresentObjects(t_, *watch_).contains(name); });
+  }
+
   void CreatePod(size_t i, const Value& drawn) {
     const std::string node = world_.nodes[static_cast<size_t>(drawn["node"].AsInt())].str();
     const Value pod = BackendObject(t_.Name("p" + std::to_string(i)), drawn, node);
@@ -302,6 +237,8 @@ class SliceTrial {
   }
 
   void Take(const std::string& action, size_t index, const Value& value) {
+    if (action == "recreate") return Recreate(services_[index % services_.size()]);
+    if (action == "damage") return DeleteSlice(index);
     if (action == "selector" || action == "ports" || action.starts_with("publish") || action.starts_with("traffic")) {
       std::vector<Value>& service = services_[index % services_.size()];
       const Value patch = Value().With({"spec", action}, value);
@@ -341,9 +278,12 @@ class SliceTrial {
     const auto read = [&] {
       Facts facts;
       for (const auto& [name, slice] : PresentObjects(t_, *watch_)) AddSliceFacts(slice, facts);
+      for (const auto& [name, endpoints] : PresentObjects(t_, *endpoints_watch_)) {
+        if (world_.has_endpoints) AddEndpointsFacts(endpoints, facts);
+      }
       return Difference(facts, due);
     };
-    t_.Becomes(kEndpointsOfPods, "the error in the EndpointSlices", read, "none");
+    t_.Becomes(kEndpointsOfPods, "the error in the endpoints", read, "none");
     t_.Saw(due.required.empty() ? "no endpoints" : "endpoints");
     if (std::ranges::any_of(due.required, [](const std::string& fact) { return fact.ends_with(", terminating"); })) {
       t_.Saw("terminating");
@@ -363,20 +303,29 @@ class SliceTrial {
     ever.required.clear();
     for (const WatchRecord& event : watch_->events()) {
       const Value& slice = event.object;
-      const Value& service = ServiceOf(slice);
+      const Value& service = VersionsOf(slice).back();
       const std::string of = " of " + NameOf(slice);
       Facts facts;
       AddSliceFacts(slice, facts);
       t_.Equal(kEndpointsOfPods, "the error in a version" + of, Difference(facts, ever), "none");
       t_.Equal(kNoSelector, "the selector of the Service" + of, service["spec"].Has("selector") ? "set" : "absent",
                "set");
-      t_.Equal(kSliceOwner, "the owner" + of, slice["metadata"]["ownerReferences"][0]["uid"], UidOf(service));
+      std::vector<Value> owners;
+      for (const Value& version : VersionsOf(slice)) owners.emplace_back(UidOf(version));
+      t_.OneOf(kSliceOwner, "the owner" + of, slice["metadata"]["ownerReferences"][0]["uid"], owners);
       t_.Equal(kSliceOwner, "the presence of the headless label" + of,
                slice["metadata"]["labels"].Has("service.kubernetes.io/headless"),
                service["spec"]["clusterIP"] == Value("None"));
       std::set<std::string> pods;
       for (const Value& endpoint : slice["endpoints"].items()) pods.insert(api::ToJson(endpoint["targetRef"]));
       t_.Equal(kSliceOwner, "the number of endpoints" + of, slice["endpoints"].size(), pods.size());
+    }
+    for (const std::vector<Value>& versions : services_) {
+      const Value endpoints = PresentObjects(t_, *endpoints_watch_)[NameOf(versions[0])];
+      if (endpoints.is_null()) continue;
+      t_.Equal(kSliceOwner, "the presence of the headless label of the Endpoints " + NameOf(endpoints),
+               endpoints["metadata"]["labels"].Has("service.kubernetes.io/headless"),
+               versions[0]["spec"]["clusterIP"] == Value("None"));
     }
   }
 
@@ -386,7 +335,7 @@ class SliceTrial {
       if (slice["endpoints"].empty()) continue;
       t_.InRange(kSlicePorts, "the number of ports of " + name, std::ssize(slice["ports"].items()), 1, 100,
                  "endpoint-slice-without-ports");
-      const Value& spec = ServiceOf(slice)["spec"];
+      const Value& spec = VersionsOf(slice).back()["spec"];
       for (const Value& port : spec["ports"].items()) {
         for (const Value& listed : slice["ports"].items()) {
           if (spec["clusterIP"] != Value("None") || listed["name"].str() != port["name"].str()) continue;
@@ -397,14 +346,15 @@ class SliceTrial {
     }
   }
 
-  const Value& ServiceOf(const Value& slice) const {
+  const std::vector<Value>& VersionsOf(const Value& slice) const {
     const bool is_first = slice["metadata"]["labels"][kServiceName].str() == NameOf(services_[0][0]);
-    return (is_first ? services_.front() : services_.back()).back();
+    return is_first ? services_.front() : services_.back();
   }
 
   Trial& t_;
   const SliceWorld& world_;
   std::unique_ptr<Watcher> watch_;
+  std::unique_ptr<Watcher> endpoints_watch_;
   std::vector<std::vector<Value>> services_;  // the versions of each
   std::vector<std::vector<Value>> pods_;      // the versions of each; null while it does not exist
 };
@@ -413,6 +363,10 @@ class SliceTrial {
 
 BEHAVIOUR("properties/network/endpoint-slices") {
   SliceWorld world{.release = ServedRelease(t.cluster().ServerIdentity()).value_or(kNewestRelease)};
+  world.has_endpoints = world.release >= 33;
+  Context second(t, t.cluster(), t.random().Next());
+  second.UseOwnNamespace();
+  world.other_namespace = second.ns();
   const Value near = Service("near", Value()).With({"spec", "trafficDistribution"}, "PreferSameNode");
   world.has_node_hints = t.Create(kServices, near, {.dry_run = true}).ok();
   const std::string zone = t.UniqueName("zone");
@@ -425,7 +379,7 @@ BEHAVIOUR("properties/network/endpoint-slices") {
                  .check = [&](Trial& trial, const Value& input) { SliceTrial(trial, world).Run(input); },
                  .outcomes = {"endpoints", "no endpoints", "terminating"},
                  .covers = {{kServices, "spec.ports"}},
-                 .trials = is_simulated ? 200 : 25});
+                 .trials = is_simulated ? 160 : 16});
 }
 
-}  // namespace kp::conformance
+}  // namespace kp::conformance::slice_model

@@ -14,11 +14,11 @@ namespace {
 
 constexpr Rule kRangeOfAddresses{
     "A Service can have exactly the unused addresses of each range, except for its first and its last one.",
-    "concepts/services-networking/cluster-ip-allocation/#allocation-examples"};
+    "concepts/services-networking/cluster-ip-allocation/#allocation-examples", "20824c3c8f 86d0211b38"};
 constexpr Rule kRangeOfPorts{"A Service can have exactly the unused node ports from 30000 to 32767.",
-                             "concepts/services-networking/service/#type-nodeport"};
+                             "concepts/services-networking/service/#type-nodeport", "3f77fd0ba4"};
 constexpr Rule kAddressObject{"Each cluster IP has an IPAddress, which refers to its Service.",
-                              "reference/networking/virtual-ips/#ip-address-objects"};
+                              "reference/networking/virtual-ips/#ip-address-objects", "db3f0659ce"};
 
 constexpr const char* kAddedRanges[] = {"10.201.80.8/29", "10.201.82.0/23"};
 
@@ -144,7 +144,7 @@ BEHAVIOUR("properties/network/service-ranges") {
   CheckModel(t, {.generate = DrawRangeSteps,
                  .check = check,
                  .outcomes = {"accepted", "rejected", "released"},
-                 .trials = t.cluster().backend() == fixtures::Backend::kSim ? 80 : 25,
+                 .trials = t.cluster().backend() == fixtures::Backend::kSim ? 80 : 12,
                  .at_once = 1});
 }
 

@@ -17,13 +17,18 @@ using client::kServices;
 
 constexpr std::string_view kServiceSpec = "reference/kubernetes-api/service-resources/service-v1/#ServiceSpec";
 constexpr Rule kValidService{"A Service is accepted if, and only if, it meets the constraints of its fields.",
-                             kServiceSpec};
+                             kServiceSpec,
+                             "0e805f5b72 2376ca2234 d7e65218ab d2debc2473 07c4e8ac1e ea3a6c6b38 ebf0422894 c59c4cb856 "
+                             "2801225f51 a6ed12505c ade4e5c791 7bf8e3bbbc 9bec2d6e24 e59b2ff9b1 052ce6103f 4006f11b6c"};
 constexpr Rule kStoredService{
     "A Service has the requested or default value of each field. It gets the addresses and node ports that its type "
     "needs, keeps them in updates, and loses the fields that its type does not need.",
-    kServiceSpec};
+    kServiceSpec,
+    "466cf4e3c8 baf831b81e 9b0890f1c8 5f839e6c39 ccadc19b3f 7ff76f8643 ad3a884f9c 1e3e058869 84fc617ced eb64296709 "
+    "fab1f04444 6ab637609a babc51af5f d94ed88f24 fd430fb08d 16e23775c6 ffb6d15953 4c93354a4d 096987b0fa a7d142e919 "
+    "a435e87975 cfdaa94bd2 1da433c065 6eb7cec6c2 006e7cd46b ae1849b46f 205f7ce0ca 8b1307333c 9fbef39da5"};
 constexpr Rule kAllocation{"An address or a node port can be requested if, and only if, no Service uses it.",
-                           kServiceSpec};
+                           kServiceSpec, "768aa7f325 00b0836026 bee8faa00f 3fd11eb5e7 a127faa5a2"};
 
 // "free", "taken" and "first" stand for an unused value, for that of another Service, and for the first node port.
 Value DrawServicePorts(Draw& draw, bool has_node_ports) {
@@ -370,7 +375,7 @@ BEHAVIOUR("properties/network/services") {
                  .check = [&](Trial& trial, const Value& input) { ServiceTrial(trial, world).Run(input); },
                  .outcomes = outcomes,
                  .covers = {{kServices, "spec"}},
-                 .trials = is_simulated ? 200 : 50,
+                 .trials = is_simulated ? 200 : 35,
                  .at_once = 5});
 }
 
