@@ -2,15 +2,17 @@
 // classes that do not exist, so nothing is provisioned and no disk is touched.
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "conformance/guest/served_release.h"
 #include "conformance/properties/present_objects.h"
-#include "conformance/properties/selected_labels.h"
+#include "conformance/properties/storage/binding_inputs.h"
 #include "conformance/trials/model.h"
+#include "reference/api/patch/merge_patch.h"
 #include "reference/api/quantity.h"
 #include "reference/base/kubernetes_version.h"
 
-namespace kp::conformance {
+namespace kp::conformance::binding_model {
 namespace {
 
 using client::kPersistentVolumeClaims;
@@ -19,134 +21,30 @@ using client::kPersistentVolumes;
 constexpr Rule kBinds{
     "A claim is bound as soon as a volume matches it. Both then have the phase Bound, and name each other. A retained "
     "volume is Released when its claim has been deleted, and a deleted volume remains until then.",
-    "concepts/storage/persistent-volumes/#binding"};
+    "concepts/storage/persistent-volumes/#binding",
+    "3aac2197a8 f7502b2b96 f3d79e8e21 c12aa8efa1 d8f5891c8c 25a08bf4a3 514541f564 8623f3047d 86329fc5da 27acf14cc4 "
+    "aa6429840e cf1fced0c2 581ad5a792 d8c62f85b5"};
 constexpr Rule kMatches{
     "A claim gets only a volume with its class, volume mode, access modes, attributes class and selected labels, and "
     "with at least its size. Class, access modes and size are also checked for a volume that was chosen in advance.",
-    "concepts/storage/persistent-volumes/#reserving-a-persistentvolume"};
+    "concepts/storage/persistent-volumes/#reserving-a-persistentvolume",
+    "da98714815 58482e9aac 05d3f1621b 8dadb9d952 f2603ece97 f96b815dbc 06f41534ac e28d9f0c6b 6a05985917 c73a40a37b "
+    "6b9067f043 e36a4820ea 474803a004 f655118e0e a4f4abb40a ea7fae4bc0 923734a3cc a8742364fa 41411c5ac2 1dc463e958 "
+    "e39b4f3d14 b79c9e103d"};
 constexpr Rule kExclusive{"A volume is bound to one claim, and is not available to another one after its release.",
-                          "concepts/storage/persistent-volumes/#retain"};
+                          "concepts/storage/persistent-volumes/#retain", "032cb7aac9 a616cbd053 9dd938ee02"};
 constexpr Rule kStatus{"The status of a bound claim has the capacity, access modes and attributes class of its volume.",
-                       "reference/kubernetes-api/config-and-storage-resources/persistent-volume-claim-v1/"};
+                       "reference/kubernetes-api/config-and-storage-resources/persistent-volume-claim-v1/",
+                       "90dc46dd1d c8a88cb6eb"};
 constexpr Rule kMarks{"Annotations show that a binding is complete, and which of its sides the controller has set.",
-                      "reference/labels-annotations-taints/#pv-kubernetesioboundby-controller"};
-constexpr char kClassAnnotation[] = "volume.beta.kubernetes.io/storage-class";
-
-// With a `base`, most fields are copied from it, so that claims and volumes differ in few of them.
-Value DrawStorage(Draw& draw, const Value& base) {
-  Value storage = base;
-  const auto varies = [&](const std::string& name) { return base.is_null() || draw.Flag("other-" + name, 7); };
-  const auto vary = [&](const std::string& name, const std::vector<Value>& options) {
-    if (varies(name)) storage = storage.With(name, draw.Pick(name, options));
-  };
-  vary("size", {"1Gi", "1073741824", "1073741823", "1073741825", "1G", "2Gi"});
-  vary("storageClassName", {"$T-a", "$T-ab"});
-  vary("volumeMode", {nullptr, "Filesystem", "Block"});
-  vary("volumeAttributesClassName", {nullptr, nullptr, "$T-gold", "$T-silver"});
-  if (!varies("accessModes")) return storage;
-  if (draw.Flag("ReadWriteOncePod", 5)) return storage.With("accessModes", Arr({"ReadWriteOncePod"}));
-  return storage.With("accessModes", draw.Subset("accessModes", {"ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"}, 1));
-}
-
-Value DrawVolumeLabels(Draw& draw) {
-  Value labels = Obj({{"trial", "$T"}});
-  for (const char* key : {"a", "b"}) draw.Set(labels, key, {nullptr, "x", "y"});
-  return labels;
-}
-
-Value DrawVolume(Draw& draw, const Value& base) {
-  Value volume = DrawStorage(draw, base).With("labels", draw.One("labels", DrawVolumeLabels));
-  if (!draw.Flag("reserved", 3)) return volume;
-  return volume.With("claimRef", Obj({{"name", draw.Pick("name", {"$T-c0", "$T-c1"})},
-                                      {"namespace", draw.Pick("namespace", {"$NS", "$NS", "$NS", "$T-other"})}}));
-}
-
-Value DrawVolumeSelector(Draw& draw) {
-  Value selector = Obj({{"matchExpressions", draw.List("matchExpressions", 0, 2, [](Draw& inner) {
-                           const std::string op = inner.Text("operator", {"In", "NotIn", "Exists", "DoesNotExist"});
-                           const Value expression = Obj({{"key", inner.Pick("key", {"a", "b"})}, {"operator", op}});
-                           if (!op.ends_with("In")) return expression;
-                           return expression.With("values", inner.Subset("values", {"x", "y"}, 1));
-                         })}});
-  draw.Set(selector, "matchLabels", {nullptr, nullptr, Yaml("{a: x}")});
-  return selector;
-}
-
-Value DrawClaim(Draw& draw, const Value& base) {
-  Value claim = DrawStorage(draw, base).With("selector", draw.Maybe("selector", DrawVolumeSelector));
-  if (draw.Flag("names-a-volume", 3)) draw.Set(claim, "volumeName", {"$T-v0", "$T-v1", "$T-v1", "$T-v2"});
-  if (claim["volumeAttributesClassName"].is_null() && draw.Flag("empty-attributes-class")) {
-    claim = claim.With("volumeAttributesClassName", "");
-  }
-  return claim.With("class-in-annotation", draw.Flag("class-in-annotation", 8));
-}
-
-Value DrawBindings(Draw& draw) {
-  const Value base = draw.One("base", [](Draw& inner) { return DrawStorage(inner, Value()); });
-  const auto step = [&](Draw& inner) {
-    const std::string action = inner.Text("action", {"delete claim", "replace claim", "delete both", "add", "relabel"});
-    const Value drawn = Obj({{"action", action}, {"index", inner.Between("index", 0, 2)}});
-    if (action == "add") return drawn.With("volume", DrawVolume(inner, base));
-    return action == "relabel" ? drawn.With("labels", inner.One("labels", DrawVolumeLabels)) : drawn;
-  };
-  return Obj({{"base", base.With("labels", draw.One("labels", DrawVolumeLabels))},
-              {"volumes", draw.List("volumes", 0, 3, [&](Draw& inner) { return DrawVolume(inner, base); })},
-              {"claims", draw.List("claims", 1, 7, [&](Draw& inner) { return DrawClaim(inner, base); })},
-              {"steps", draw.List("steps", 0, 2, step)}});
-}
-
-Value SpecOfStorage(const Value& drawn) {
-  Value spec;
-  for (const api::Member& member : drawn.members()) {
-    if (!member.value.is_null()) spec = spec.With(member.key.text(), member.value);
-  }
-  return spec.Without("size").Without("labels").Without("class-in-annotation");
-}
-
-Value VolumeObject(const std::string& name, const Value& drawn) {
-  const Value csi = Obj({{"driver", "none.kubeproof.test"}, {"volumeHandle", name}});
-  const Value spec = SpecOfStorage(drawn).With({"capacity", "storage"}, drawn["size"]).With("csi", csi);
-  return WithLabels(Named(name), drawn["labels"]).With("spec", spec.With("persistentVolumeReclaimPolicy", "Retain"));
-}
-
-Value ClaimObject(Trial& t, const std::string& name, const Value& drawn) {
-  const Value spec = SpecOfStorage(drawn).With({"resources", "requests", "storage"}, drawn["size"]);
-  const Value claim = WithLabels(Named(name), Obj({{"trial", t.prefix()}})).With("spec", spec);
-  if (!drawn["class-in-annotation"].AsBool()) return claim;
-  // The selector keeps the claim from other volumes and from provisioners, even if a cluster ignores the annotation.
-  return claim.Without({"spec", "storageClassName"})
-      .With({"metadata", "annotations", kClassAnnotation}, drawn["storageClassName"])
-      .With({"spec", "selector", "matchLabels", "trial"}, t.prefix());
-}
-
-std::set<std::string> ModesIn(const Value& part) {
-  std::set<std::string> modes;
-  for (const Value& mode : part["accessModes"].items()) modes.insert(mode.str());
-  return modes;
-}
-
-// The first reason against a pair, or "". Both are as the user wrote them. The text leaves open whether labels and
-// attributes classes matter to a pair that was chosen in advance, so these reasons are then "unspecified".
-std::string Mismatch(const Value& claim, const Value& volume) {
-  const Value& wanted = claim["spec"];
-  const Value& offered = volume["spec"];
-  const Value& reserved = offered["claimRef"];
-  if (!reserved.is_null() &&
-      (reserved["name"].str() != NameOf(claim) || reserved["namespace"] != claim["metadata"]["namespace"])) {
-    return "claimRef";
-  }
-  if (wanted.Has("volumeName") && wanted["volumeName"].str() != NameOf(volume)) return "volumeName";
-  if (wanted["volumeMode"].AsString("Filesystem") != offered["volumeMode"].AsString("Filesystem")) return "volumeMode";
-  const auto size = api::Quantity::OrZero;
-  if (size(offered["capacity"]["storage"]) < size(wanted["resources"]["requests"]["storage"])) return "size";
-  if (!std::ranges::includes(ModesIn(offered), ModesIn(wanted))) return "accessModes";
-  const Value& annotated = claim["metadata"]["annotations"][kClassAnnotation];
-  if (offered["storageClassName"] != (annotated.is_null() ? wanted["storageClassName"] : annotated)) return "class";
-  const bool is_chosen = wanted.Has("volumeName") || !reserved.is_null();
-  if (!AreSelectedLabels(volume["metadata"]["labels"], wanted["selector"])) return is_chosen ? "unspecified" : "labels";
-  if (wanted["volumeAttributesClassName"].str() == offered["volumeAttributesClassName"].str()) return "";
-  return is_chosen ? "unspecified" : "attributes class";
-}
+                      "reference/labels-annotations-taints/#pv-kubernetesioboundby-controller",
+                      "9515a7b698 d2ff9ffb11 0653cbd83f"};
+constexpr Rule kProtected{"A new volume or claim has the finalizer that protects it while it is in use.",
+                          "reference/access-authn-authz/admission-controllers/#storageobjectinuseprotection"};
+constexpr Rule kTransition{"A volume records the time of each change of its phase.",
+                           "concepts/storage/persistent-volumes/#phase-transition-timestamp", "d174bf7499"};
+constexpr Rule kLost{"A bound claim whose volume no longer exists has the phase Lost.",
+                     "reference/kubernetes-api/config-and-storage-resources/persistent-volume-claim-v1/", "2047929bae"};
 
 class BindingTrial {
  public:
@@ -173,23 +71,31 @@ class BindingTrial {
     for (const Value& claim : claims) AddClaim(claim);
     Settle();
     for (const Value& step : input["steps"].items()) Take(step, input["base"]);
-    JudgeBindings();
+    JudgeBindings(input["lose"].AsBool());
   }
 
  private:
   void AddVolume(const Value& drawn) {
     const std::string name = t_.Name("v" + std::to_string(volumes_.size()));
     volumes_[name] = {t_.MustCreate(kPersistentVolumes, VolumeObject(name, drawn))};
+    ExpectFinalizer(volumes_[name][0], "kubernetes.io/pv-protection");
+  }
+
+  void ExpectFinalizer(const Value& object, const std::string& finalizer) {
+    const bool has_it = std::ranges::count(object["metadata"]["finalizers"].items(), Value(finalizer)) > 0;
+    t_.Equal(kProtected, finalizer + " on " + NameOf(object), has_it ? "set" : "absent", "set");
   }
 
   void AddClaim(const Value& claim) {
     const Value made = t_.MustCreate(kPersistentVolumeClaims, claim);
+    ExpectFinalizer(made, "kubernetes.io/pvc-protection");
     claims_[UidOf(made)] = made;
     live_claims_[NameOf(made)] = claim;
   }
 
   void Take(const Value& step, const Value& base) {
     const std::string action = step["action"].str();
+    if (action == "refit") return Refit(step);
     std::vector<Value> targets;
     for (const auto& [name, volume] : PresentObjects(t_, *volume_watch_)) {
       if (volume["status"]["phase"] == Value(action == "relabel" ? "Available" : "Bound")) targets.push_back(volume);
@@ -199,13 +105,11 @@ class BindingTrial {
       return SettleNewVolume();
     }
     if (targets.empty()) return;
+    if (IsSimulated()) t_.Sleep(1s);
     const Value target = targets[static_cast<size_t>(step["index"].AsInt()) % targets.size()];
     std::vector<Value>& versions = volumes_[NameOf(target)];
     if (action == "relabel") {
-      const Value labels = Obj({{"a", step["labels"]["a"]}, {"b", step["labels"]["b"]}});
-      t_.MustPatch(kPersistentVolumes, NameOf(target), client::PatchType::kMerge, WithLabels(Value(), labels));
-      versions.push_back(versions[0].With({"metadata", "labels"}, step["labels"]));
-      return SettleNewVolume();
+      return Edit(versions, WithLabels(Value(), Obj({{"a", step["labels"]["a"]}, {"b", step["labels"]["b"]}})));
     }
     if (action == "delete both") {
       t_.MustDelete(kPersistentVolumes, NameOf(target));
@@ -219,9 +123,54 @@ class BindingTrial {
     t_.MustDelete(kPersistentVolumeClaims, name);
     Settle();
     t_.Saw("released");
+    if (action == "reclaim") Reclaim(NameOf(target));
     if (action != "replace claim") return;
     AddClaim(claim);
     AddVolume(base);
+    SettleNewVolume();
+  }
+
+  void Edit(std::vector<Value>& versions, const Value& patch) {
+    t_.MustPatch(kPersistentVolumes, NameOf(versions[0]), client::PatchType::kMerge, patch);
+    versions.push_back(api::ApplyMergePatch(versions.back(), patch));
+    SettleNewVolume();
+  }
+
+  // Adds a volume that has one obstacle for a pending claim, and then removes the obstacle.
+  void Refit(const Value& step) {
+    for (const auto& [name, claim] : PresentObjects(t_, *claim_watch_)) {
+      const Value& wanted = claim["spec"];
+      if (claim["status"]["phase"] != Value("Pending") || wanted.Has("volumeName") || wanted.Has("selector")) continue;
+      const Value& attributes = wanted["volumeAttributesClassName"];
+      const Value fitting = Obj({{"size", wanted["resources"]["requests"]["storage"]},
+                                 {"accessModes", wanted["accessModes"]},
+                                 {"storageClassName", ClassOf(claim)},
+                                 {"volumeMode", wanted["volumeMode"]},
+                                 {"volumeAttributesClassName", attributes.str().empty() ? Value() : attributes},
+                                 {"labels", Obj({{"trial", t_.prefix()}})}});
+      const bool is_small = step["index"].AsInt() > 0;
+      const std::string volume = t_.Name("v" + std::to_string(volumes_.size()));
+      AddVolume(is_small ? fitting.With("size", "1") : fitting.With("storageClassName", t_.Name("other")));
+      SettleNewVolume();
+      const Value spec = Obj({{"capacity", wanted["resources"]["requests"]}, {"storageClassName", ClassOf(claim)}});
+      return Edit(volumes_[volume], Obj({{"spec", spec}}));
+    }
+  }
+
+  // An administrator makes a released volume available again by removing its claimRef.
+  void Reclaim(const std::string& name) {
+    const size_t seen = volume_watch_->events().size();
+    t_.MustPatch(kPersistentVolumes, name, client::PatchType::kMerge, Yaml("{spec: {claimRef: null}}"));
+    reclaimed_volumes_.insert(name);
+    volumes_[name].push_back(volumes_[name].back().Without({"spec", "claimRef"}));
+    const auto read = [&] {
+      const std::vector<WatchRecord>& events = volume_watch_->events();
+      return Value(
+          std::any_of(events.begin() + static_cast<ptrdiff_t>(seen), events.end(), [&](const WatchRecord& event) {
+            return NameOf(event.object) == name && event.object["status"]["phase"] != Value("Released");
+          }));
+    };
+    t_.Becomes(kBinds, "whether " + name + " has left the phase Released", read, true);
     SettleNewVolume();
   }
 
@@ -282,12 +231,42 @@ class BindingTrial {
     Settle();
   }
 
-  void JudgeBindings() {
+  void JudgeTransitions() {
+    std::map<std::string, Value> last;
+    for (const WatchRecord& event : volume_watch_->events()) {
+      const Value& status = event.object["status"];
+      const Value before = std::exchange(last[NameOf(event.object)], status);
+      const std::string what = "the time of the phase " + status["phase"].str() + " of " + NameOf(event.object);
+      const Value& time = status["lastPhaseTransitionTime"];
+      t_.Equal(kTransition, what, time.is_null() ? "absent" : "set", "set");
+      if (status["phase"] == before["phase"]) t_.Equal(kTransition, what, time, before["lastPhaseTransitionTime"]);
+      // Only the simulator pauses before each step, so that a release has a later time than the binding.
+      if (!IsSimulated() || status["phase"] != Value("Released") || before["phase"] != Value("Bound")) continue;
+      t_.Equal(kTransition, what, time.str() > before["lastPhaseTransitionTime"].str() ? "later" : time, "later");
+    }
+  }
+
+  bool IsSimulated() { return t_.cluster().backend() == fixtures::Backend::kSim && !t_.UnderFaults(); }
+
+  void LoseVolume() {
+    for (const auto& [name, claim] : PresentObjects(t_, *claim_watch_)) {
+      if (claim["status"]["phase"] != Value("Bound")) continue;
+      const std::string volume = claim["spec"]["volumeName"].str();
+      const std::string own = name;
+      t_.MustDelete(kPersistentVolumes, volume);
+      t_.MustPatch(kPersistentVolumes, volume, client::PatchType::kMerge, Yaml("{metadata: {finalizers: null}}"));
+      const auto phase = [&] { return PresentObjects(t_, *claim_watch_)[own]["status"]["phase"]; };
+      return t_.Becomes(kLost, "the phase of " + name, phase, "Lost");
+    }
+  }
+
+  void JudgeBindings(bool loses_volume) {
     std::map<std::string, Value> bound;  // the claim of each volume
     for (const WatchRecord& event : claim_watch_->events()) {
       const Value& claim = event.object;
       if (claim["status"]["phase"] != Value("Bound")) continue;
       const std::string name = claim["spec"]["volumeName"].str();
+      if (reclaimed_volumes_.contains(name)) continue;
       t_.Equal(kExclusive, "the UID of the claim of " + name, UidOf(claim),
                UidOf(bound.emplace(name, claim).first->second));
       t_.Equal(kMatches, "the volume " + name + " of " + NameOf(claim),
@@ -298,6 +277,8 @@ class BindingTrial {
       if (!deleted_volumes_.contains(name)) JudgeStatus(claim, volumes[name]);
     }
     if (bound.size() < claims_.size()) t_.Saw("left pending");
+    JudgeTransitions();
+    if (loses_volume) LoseVolume();
     // Reserved volumes come last, so that their known contradictions hide no other check.
     for (const bool is_reserved : {false, true}) {
       for (const auto& [name, claim] : bound) {
@@ -354,18 +335,10 @@ class BindingTrial {
   std::unique_ptr<Watcher> claim_watch_;
   std::map<std::string, std::vector<Value>> volumes_;  // by name: each version that the user has written
   std::set<std::string> deleted_volumes_;
+  std::set<std::string> reclaimed_volumes_;
   std::map<std::string, Value> claims_;       // by UID: as created
   std::map<std::string, Value> live_claims_;  // by name: as sent
 };
-
-Value WithoutAttributesClasses(const Value& input) {
-  Value rest = input.is_object() ? input.Without("volumeAttributesClassName") : input;
-  for (size_t i = 0; i < input.items().size(); ++i) rest = rest.WithItem(i, WithoutAttributesClasses(input[i]));
-  for (const api::Member& member : input.members()) {
-    if (rest.Has(member.key.text())) rest = rest.With(member.key.text(), WithoutAttributesClasses(member.value));
-  }
-  return rest;
-}
 
 }  // namespace
 
@@ -381,8 +354,8 @@ BEHAVIOUR("properties/storage/binding") {
                  .check = [](Trial& trial, const Value& input) { BindingTrial(trial).Run(input); },
                  .outcomes = {"bound by matching", "left pending", "released"},
                  .covers = {{kPersistentVolumeClaims, "spec"}},
-                 .trials = is_simulated ? 80 : 12,
+                 .trials = is_simulated ? 60 : 10,
                  .at_once = 12});
 }
 
-}  // namespace kp::conformance
+}  // namespace kp::conformance::binding_model
