@@ -954,7 +954,7 @@
   insert: return;
 - name: storage-is-not-protected
   breaks: claims and volumes are created without a finalizer
-  by: [storage/claim/and-volume-regain-their-finalizers]
+  by: [storage/claim/and-volume-regain-their-finalizers, properties/storage/binding]
   in: reference/apiserver/kinds/core/persistent_volume.cc
   function: WithFinalizer
   insert: return object;

@@ -266,7 +266,7 @@
   with: '!pod.Subdomain().empty()'
 - name: slices-keep-old-hints
   breaks: an endpoint keeps its hints after trafficDistribution is removed
-  by: [services/slices/lose-hints-that-are-no-longer-wanted]
+  by: [services/slices/lose-hints-that-are-no-longer-wanted, properties/network/zone-hints]
   in: reference/controllers/endpoints/slice_planner.cc
   replace: push_back(stays->second)
   with: 'push_back(endpoint.Has("hints") && !stays->second.Has("hints") ? endpoint : stays->second)'
@@ -348,7 +348,7 @@
   with: VolumeView(change.now).Phase() == "Available" && VolumeView(change.old).Phase() != "Available"
 - name: surplus-volume-stays-taken
   breaks: a volume stays taken by a claim that is bound to another volume
-  by: [storage/volume/is-freed-if-its-claim-has-another]
+  by: [storage/volume/is-freed-if-its-claim-has-another, properties/storage/consumers]
   in: reference/controllers/volume_binder.cc
   replace: 'if (claim.VolumeName().empty()) return;'
   with: 'if (claim.VolumeName() != volume.Name()) return;'

@@ -88,7 +88,7 @@
   with: if (false) {
 - name: endpoint-slices-hold-a-thousand
   breaks: an EndpointSlice takes more than a hundred endpoints
-  by: [services/slices/hold-a-hundred-endpoints]
+  by: [services/slices/hold-a-hundred-endpoints, properties/network/slice-sizes]
   in: reference/controllers/endpoints/slice_planner.cc
   changes:
     - replace: slice.size() < kMaxPerSlice

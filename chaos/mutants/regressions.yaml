@@ -150,7 +150,7 @@
   insert: if (!change.old.is_null() && !change.now.is_null()) return;
 - name: mirroring-misses-deletions-of-slices
   breaks: a mirrored EndpointSlice is not replaced when the garbage collector deletes it
-  by: [services/slices/mirror-endpoints-recreated-while-the-controller-was-away]
+  by: [services/slices/mirror-endpoints-recreated-while-the-controller-was-away, properties/network/mirroring]
   in: reference/controllers/endpointslice_mirroring.cc
   function: void WakeMirrored
   insert: if (change.now.is_null()) return;

@@ -60,7 +60,7 @@
   with: const bool was_bound = false;
 - name: claim-misses-a-later-default-class
   breaks: claims without a class do not get one that becomes the default later
-  by: [storage/claim/gets-a-default-class-that-comes-later]
+  by: [storage/claim/gets-a-default-class-that-comes-later, properties/storage/default-classes]
   in: reference/controllers/volume_binder.cc
   replace: if (!name.empty()) return UpdateClaim(claim.object().With({"spec", "storageClassName"}, name), plan);
 - name: claim-does-not-name-its-provisioner

@@ -100,7 +100,8 @@
   insert: return {};
 - name: slices-are-not-checked
   breaks: EndpointSlices may have any address, port and place
-  by: [validation/endpointslices/addresses, validation/endpointslices/ports, validation/endpointslices/places]
+  by: [validation/endpointslices/addresses, validation/endpointslices/ports, validation/endpointslices/places,
+       properties/network/fields]
   in: reference/apiserver/kinds/core/endpoints.cc
   function: FieldCauses ValidateSlice(
   insert: return {};
@@ -196,7 +197,7 @@
   insert: return {};
 - name: storage-classes-are-not-checked
   breaks: a StorageClass may name places that there cannot be
-  by: [validation/storageclasses/fields]
+  by: [validation/storageclasses/fields, properties/storage/fields]
   in: reference/apiserver/kinds/storage/storage_class.cc
   function: FieldCauses Validate(
   insert: return {};

@@ -40,3 +40,38 @@
   then: a connection succeeds exactly if the policies of both of its ends allow it
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
+
+- id: properties/network/fields
+  level: must
+  source: ["https://kubernetes.io/docs/reference/kubernetes-api/service-resources/"]
+  given: a valid Service, EndpointSlice, Endpoints object, NetworkPolicy or ServiceCIDR
+  when: any field, also in a nested list, gets a boundary value in a creation, an update or an update of the status
+  then: exactly the documented values are accepted, and absent fields get their defaults
+  runs_on: [sim, process, remote]
+
+- id: properties/network/mirroring
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/#endpointslice-mirroring"]
+  given: a Service without a selector, and an Endpoints object with any subsets
+  when: the Endpoints object is edited, marked, replaced or deleted, or the Service is deleted or gets a selector
+  then: the EndpointSlices come to mirror exactly its addresses and ports, unless the documentation excludes it
+  runs_on: [sim, process, remote]
+
+- id: properties/network/slice-sizes
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/"]
+  given: 103 pods
+  when: the selector of a Service changes between few of them, and a little less or more than 100
+  then: each selected pod is in one EndpointSlice, and none has more than 100 endpoints
+  needs: [disruption]
+  runs_on: [sim]  # it also passes on real Kubernetes, where it is slow
+
+- id: properties/network/zone-hints
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/services-networking/topology-aware-routing/"]
+  since: "1.31"
+  given: nodes with any CPUs in several zones, and pods on any of them
+  when: a Service has the topology mode Auto, and then loses it
+  then: the zones get endpoints in proportion to their CPUs, unless a safeguard applies
+  needs: [alone, disruption]  # the hints depend on all nodes
+  runs_on: [sim]  # it also passes on real Kubernetes, where it is slow
