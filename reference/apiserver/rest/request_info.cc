@@ -97,7 +97,7 @@ RequestInfo ParseRequestInfo(const transport::HttpRequest& request) {
                   ? "watch"
                   : ResourceVerb(request.method, !info.name.empty(), QueryFlag(request, "watch"));
   info.authorized_name = info.name;
-  if (info.name.empty() && (info.verb == "list" || info.verb == "watch" || info.verb == "deletecollection")) {
+  if (info.name.empty() && (info.verb == "list" || info.verb == "watch")) {
     info.authorized_name = NameInFieldSelector(request.Query("fieldSelector"));
   }
   return info;

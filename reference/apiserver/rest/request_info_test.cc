@@ -85,7 +85,7 @@ TEST(RequestInfo, FieldSelectorByNameIsAuthorizedAsThatName) {
       {"GET", "secrets?fieldSelector=metadata.name=,metadata.name=x", "x"},
       {"GET", "secrets?fieldSelector=metadata.name!=x", ""},
       {"GET", "secrets?fieldSelector=metadata.name=x&watch=true", "x"},
-      {"DELETE", "secrets?fieldSelector=metadata.name=x", "x"},
+      {"DELETE", "secrets?fieldSelector=metadata.name=x", ""},
       {"POST", "secrets?fieldSelector=metadata.name=x", ""},
       {"GET", "secrets/y?fieldSelector=metadata.name=x", "y"},
   };
