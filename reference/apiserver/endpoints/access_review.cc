@@ -35,6 +35,25 @@ Attributes Asked(const User& user, const Value& spec) {
           .name = resource["name"].str()};
 }
 
+// Unknown operators are allowed, because later releases may add some.
+void CheckSelector(const std::string& path, const Value& selector, api::FieldCauses& causes) {
+  if (!selector["rawSelector"].empty() && !selector["requirements"].empty()) {
+    causes.push_back(api::InvalidCause(path + ".rawSelector", selector["rawSelector"],
+                                       "may not specified at the same time as requirements"));
+  }
+  for (size_t i = 0; i < selector["requirements"].size(); ++i) {
+    const Value& requirement = selector["requirements"][i];
+    const std::string at = api::IndexPath(path + ".requirements", i);
+    const std::string_view op = requirement["operator"].AsString();
+    const Value& values = requirement["values"];
+    if (requirement["key"].empty()) causes.push_back(api::InvalidCause(at + ".key", "", "must be specified"));
+    if (values.empty() ? op == "In" || op == "NotIn" : op == "Exists" || op == "DoesNotExist") {
+      causes.push_back(
+          api::InvalidCause(at + ".values", values, "must be specified exactly when `operator` is 'In' or 'NotIn'"));
+    }
+  }
+}
+
 api::FieldCauses CheckSpec(const std::string& kind, const Value& spec) {
   api::FieldCauses causes;
   if (spec["resourceAttributes"].is_object() == spec["nonResourceAttributes"].is_object()) {
@@ -44,6 +63,8 @@ api::FieldCauses CheckSpec(const std::string& kind, const Value& spec) {
   if (!kind.starts_with("Self") && spec["user"].empty() && spec["groups"].empty()) {
     causes.push_back(api::InvalidCause("spec.user", spec["user"], "at least one of user or group must be specified"));
   }
+  for (const std::string field : {"fieldSelector", "labelSelector"})
+    CheckSelector("spec.resourceAttributes." + field, spec["resourceAttributes"][field], causes);
   return causes;
 }
 
