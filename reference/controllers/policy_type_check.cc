@@ -3,6 +3,7 @@
 // kubernetes pkg/controller/validatingadmissionpolicystatus.
 #include <map>
 #include <optional>
+#include <set>
 
 #include "reference/api/schema.h"
 #include "reference/cel/library/access.h"
@@ -79,14 +80,20 @@ api::GroupVersionKind KindOf(const ClusterView& view, const api::GroupVersion& s
   return {served.group, served.version, definition["spec"]["names"]["kind"].str()};
 }
 
+std::set<std::string> Ascending(const Value& names) {
+  std::set<std::string> sorted;
+  for (const Value& name : names.items()) sorted.insert(name.str());
+  return sorted;
+}
+
 // Wildcards and subresources name none.
 TypesOfKinds KindsOf(const ClusterView& view, const Value& spec) {
   TypesOfKinds kinds;
   for (const Value& rule : spec["matchConstraints"]["resourceRules"].items()) {
-    for (const Value& group : rule["apiGroups"].items()) {
-      for (const Value& version : rule["apiVersions"].items()) {
-        for (const Value& resource : rule["resources"].items()) {
-          const api::GroupVersionKind gvk = KindOf(view, {group.str(), version.str()}, resource.str());
+    for (const std::string& group : Ascending(rule["apiGroups"])) {
+      for (const std::string& version : Ascending(rule["apiVersions"])) {
+        for (const std::string& resource : Ascending(rule["resources"])) {
+          const api::GroupVersionKind gvk = KindOf(view, {group, version}, resource);
           const std::optional<Type> type = kinds.size() < kMostKinds ? TypeOfKind(view, gvk) : std::nullopt;
           if (type) kinds.emplace(gvk, *type);
         }

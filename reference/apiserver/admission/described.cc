@@ -136,4 +136,14 @@ cel::Variables VariablesOf(const AdmissionRequest& request) {
   return variables;
 }
 
+cel::Variables VariablesOf(const AdmissionRequest& request, const api::Kind& as) {
+  cel::Variables variables = VariablesOf(request);
+  if (&as == &request.kind) return variables;
+  variables["request"] = cel::Value::FromJson(Described(request, as));
+  if (request.object_kind() != request.kind.gvk) return variables;
+  variables["object"] = Typed(as, as.gvk, request.object);
+  variables["oldObject"] = Typed(as, as.gvk, request.old);
+  return variables;
+}
+
 }  // namespace kp::apiserver

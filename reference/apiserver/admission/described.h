@@ -18,5 +18,7 @@ api::Value Described(const AdmissionRequest& request, const api::Kind& as);
 cel::Value ForExpressions(const api::Kind& kind, const api::Value& object);
 // The variables of expressions, but for `params` and `variables`.
 cel::Variables VariablesOf(const AdmissionRequest& request);
+// The same in a version whose objects differ from those of the request only in their apiVersion.
+cel::Variables VariablesOf(const AdmissionRequest& request, const api::Kind& as);
 
 }  // namespace kp::apiserver

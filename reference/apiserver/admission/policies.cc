@@ -145,7 +145,7 @@ class PolicyCheck {
 
  private:
   cel::Variables Variables(const Value& parameters) {
-    if (shared_.empty()) shared_ = VariablesOf(request_);
+    if (shared_.empty()) shared_ = VariablesOf(request_, MatchedKind(policy_["spec"]["matchConstraints"], request_));
     cel::Variables variables = shared_;
     variables["params"] = cel::Value::FromJson(parameters);
     return variables;

@@ -109,6 +109,12 @@ class Compiler {
     environment_.variables["variables"] = Type::Object("kubernetes.variables", fields_);
   }
 
+  Compiler Without(std::initializer_list<const char*> variables) const {
+    Compiler narrower = *this;
+    for (const char* name : variables) narrower.environment_.variables.erase(name);
+    return narrower;
+  }
+
  private:
   const PolicyProgram::Complain& complain_;
   cel::Environment environment_;
@@ -119,7 +125,7 @@ class Compiler {
 
 PolicyProgram PolicyProgram::Compile(const Value& spec, const Complain& complain) {
   PolicyProgram policy;
-  Compiler compiler(complain);
+  Compiler compiler = spec.Has("paramKind") ? Compiler(complain) : Compiler(complain).Without({"params"});
   const auto each = [&spec](std::string_view list, const auto& read) {
     size_t index = 0;
     for (const Value& item : spec[list].items()) read(item, api::IndexPath(std::string(list), index++));
@@ -139,7 +145,8 @@ PolicyProgram PolicyProgram::Compile(const Value& spec, const Complain& complain
     auto program = compiler.Read(path + ".expression", rule["expression"].AsString(), {TypeKind::kBool});
     std::vector<cel::Program> message;
     if (const Value& text = rule["messageExpression"]; !text.empty()) {
-      auto made = compiler.Read(path + ".messageExpression", text.AsString(), {TypeKind::kString});
+      auto made = compiler.Without({"authorizer", "authorizer.requestResource"})
+                      .Read(path + ".messageExpression", text.AsString(), {TypeKind::kString});
       if (made) message.push_back(std::move(*made));
     }
     if (program) policy.rules.push_back({std::move(*program), std::move(message), rule});

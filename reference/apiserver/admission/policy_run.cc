@@ -68,12 +68,13 @@ std::vector<Value> ParametersOf(const AdmissionRequest& request, const Value& po
                                 std::string& problem) {
   const Value& kind_ref = policy["spec"]["paramKind"];
   const Value& ref = binding["spec"]["paramRef"];
-  if (kind_ref.is_null() || ref.is_null()) return {Value()};
+  if (kind_ref.is_null()) return {Value()};
   const std::optional<ParameterSource> kind = SourceOf(api::GroupVersionKind::Of(kind_ref), *request.context.storage);
   if (!kind) {
     problem = "paramKind kind `" + kind_ref["apiVersion"].str() + ", Kind=" + kind_ref["kind"].str() + "` not known";
     return {};
   }
+  if (ref.is_null()) return {Value()};
   std::string ns = ref["namespace"].str();
   if (!ns.empty() && !kind->namespaced) {
     problem = "paramRef.namespace must not be provided for a cluster-scoped `paramKind`";

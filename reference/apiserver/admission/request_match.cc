@@ -109,6 +109,18 @@ std::string AdmissionRequest::NamespaceName() const {
   return context.request->ns;
 }
 
+const api::Kind& MatchedKind(const Value& criteria, const AdmissionRequest& request) {
+  const api::CustomMessage* custom = api::CustomMessageOf(request.kind);
+  const Value& rules = criteria["resourceRules"];
+  if (custom == nullptr || custom->versions != nullptr || HasRule(rules, true, request)) return request.kind;
+  for (const Value& rule : rules.items()) {
+    for (const api::Kind* other : custom->siblings) {
+      if (IsRuleFor(rule, request, *other)) return *other;
+    }
+  }
+  return request.kind;
+}
+
 bool IsAbout(const Value& criteria, const AdmissionRequest& request) {
   if (criteria.is_null()) return true;
   if (!IsNamespaceSelected(criteria["namespaceSelector"], request)) return false;
