@@ -900,7 +900,7 @@
   with: return name.starts_with("system:") && user.InGroup(name);
 - name: rbac-resource-grants-its-subresources
   breaks: who may change a resource may change its subresources
-  by: [auth/rbac/subresources-are-granted-apart, properties/rbac/decisions]
+  by: [auth/rbac/subresources-are-granted-apart, properties/rbac/decisions, properties/rbac/requests]
   in: reference/apiserver/auth/rbac_policy.cc
   replace: resource == combined
   with: resource == combined || resource == attributes.resource

@@ -90,7 +90,7 @@
   with: '!worker.state().initialized && !state.up'
 - name: bindings-change-their-role
   breaks: the role of a binding can be changed
-  by: [auth/rbac/role-ref-never-changes]
+  by: [auth/rbac/role-ref-never-changes, properties/rbac/validation]
   in: reference/apiserver/kinds/rbac/rbac.cc
   function: ValidateBindingUpdate
   insert: return {};

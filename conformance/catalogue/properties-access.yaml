@@ -24,3 +24,20 @@
   when: other ClusterRoles are created, edited, relabelled and deleted, and its selectors change
   then: it always gets exactly the permissions of the other roles that it selects
   runs_on: [sim, process, remote]
+
+- id: properties/rbac/requests
+  level: must
+  source: ["https://kubernetes.io/docs/reference/access-authn-authz/authorization/#determine-the-request-verb"]
+  given: a user with any verbs for a resource, a subresource, named objects and paths
+  when: the user sends requests of each method and form, and reviews their own access and rules
+  then: exactly the requests whose attributes no rule covers are forbidden, and the reviews agree
+  needs: [identities]
+  runs_on: [sim, process, remote]
+
+- id: properties/rbac/validation
+  level: must
+  source: ["https://kubernetes.io/docs/reference/kubernetes-api/authorization-resources/"]
+  given: roles, bindings and access reviews with valid, invalid and absent values in each field
+  when: they are created and updated
+  then: exactly the valid ones are accepted, and subjects get their default API group
+  runs_on: [sim, process, remote]

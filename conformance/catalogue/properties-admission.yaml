@@ -47,8 +47,8 @@
   source:
     - https://kubernetes.io/docs/concepts/security/pod-security-standards/
     - https://kubernetes.io/docs/concepts/security/pod-security-admission/
-  given: a namespace with any levels and versions for the modes enforce and warn
-  when: pods, templates and ephemeral containers are created with any value of a control
+  given: a namespace with any levels and versions for its modes, one of which changes after pods are stored
+  when: pods, templates and ephemeral containers are created or updated with any value of a control
   then: exactly the pods that violate the enforced level are rejected, and exactly those that violate the other get a warning
   runs_on: [sim, process, remote]
 
@@ -59,6 +59,8 @@
     - https://kubernetes.io/docs/reference/kubernetes-api/policy-resources/validating-admission-policy-binding-v1/
   since: "1.30"
   given: a ValidatingAdmissionPolicy and its bindings with any rules, selectors, conditions, parameters and actions
-  when: objects are created, updated and deleted, and connections to pods are requested
-  then: exactly the bindings that match a request and find it invalid deny it or warn of it
+  when: objects are written and connections to pods are requested, before and after an edit of the configuration
+  then: >-
+    exactly the bindings that match a request and find it invalid deny it or warn of it,
+    and their expressions see the documented values
   runs_on: [sim, process, remote]

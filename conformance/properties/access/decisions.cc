@@ -14,13 +14,13 @@ namespace {
 constexpr Rule kDecision{
     "A request is allowed exactly if a binding names its user or one of its groups, applies to its namespace, and "
     "refers to a role with a rule that covers it.",
-    "reference/access-authn-authz/rbac/#api-overview"};
+    "reference/access-authn-authz/rbac/#api-overview",
+    "135dce98ca 26fe2d48ef 4decff921e 0cea08e292 11567b38de 4781154da8 77e2ab4fb2 a45a36c5c5 09c639b6af ed0bb51f49 "
+    "b40394429d 34575c23c9 2359ab75e3 7207c49f85 eab4de40a7 41bec923e9 4fe0cb3311 9589e5df8e 9a6802bf65 b9ee531d8d "
+    "4548c33674 951366beb3 0cd64a7d77 52954715d3 aebe38560c 80a35914b4 94becd5b7f 02ff4acf18 "
+    "4e3c548fab e39e258463 775169f638 d7b7ffc13c 398d7a4c1c 1dd9c7b257 4915a6c1e3 560753d4b9 2c7443e111 6da01de499"};
 constexpr Rule kErrors{"The authorizer reports an error for a binding whose role is missing.",
                        "reference/kubernetes-api/authorization-resources/role-binding-v1/#RoleBinding"};
-constexpr Rule kValidity{
-    "A roleRef is immutable. A rule needs verbs, and cannot have both resources and paths. The apiGroup of a subject "
-    "defaults by its kind.",
-    "reference/kubernetes-api/authorization-resources/"};
 constexpr std::string_view kErrorInReason = "rbac-missing-role-is-no-evaluation-error";
 const client::Resource kReviews{"authorization.k8s.io", "v1", "subjectaccessreviews", false};
 const client::Resource kLocalReviews{"authorization.k8s.io", "v1", "localsubjectaccessreviews"};
@@ -80,7 +80,7 @@ Value DrawRequest(Draw& draw, const Value& objects, const std::string& other) {
   const Value user =
       Obj({{"user", is_group ? "$T-c" : account + name}, {"groups", Arr({"$T-c", is_group ? name : "$T-d"})}});
   const std::map<std::string, std::vector<Value>> values = {
-      {"verb", {"get", "list", "watch", "update", "patch", "*"}},
+      {"verb", {"get", "list", "watch", "update", "patch", "GET", "*"}},
       {"group", {"$T.test", "other.$T.test", "test", "", "*"}},
       {"resource", {"$T-things", "$T-others", "$T-things2", "$T-thing", "*"}},
       {"subresource", {"", "status", "scale"}},
@@ -96,6 +96,10 @@ Value DrawRequest(Draw& draw, const Value& objects, const std::string& other) {
     const Value value = draw.Pick(key, options);
     request = request.With(key, value == Value("own") ? Value("$NS") : value == Value("other") ? Value(other) : value);
   }
+  // RBAC does not look at these attributes.
+  if (!request.Has("path") && draw.Flag("narrowed", 6)) {
+    request = request.With("version", "v7").With({"labelSelector", "rawSelector"}, "a=b");
+  }
   const std::vector<Value> strangers = {user.With("user", name).Without("groups"),
                                         Obj({{"groups", Arr({name})}}),
                                         Obj({{"groups", Arr({account + name})}}),
@@ -107,10 +111,22 @@ Value DrawRequest(Draw& draw, const Value& objects, const std::string& other) {
       .With(request.Has("path") ? "nonResourceAttributes" : "resourceAttributes", request);
 }
 
+// A subject or a rule with one other field.
+Value DrawAltered(Draw& draw, const Value& item, const std::string& other) {
+  if (item["kind"] == Value("ServiceAccount"))
+    return item.With("namespace", item["namespace"].str() == other ? "$NS" : other);
+  if (item.Has("kind")) return item.With("kind", item["kind"] == Value("User") ? "Group" : "User");
+  if (item.Has("nonResourceURLs")) return item.With("nonResourceURLs", Arr({"/$T/b"}));
+  const Value change =
+      draw.Pick("altered field", {Arr({"resourceNames", "ab"}), Arr({"verbs", "$T-verb"}),
+                                  Arr({"apiGroups", "other.$T.test"}), Arr({"resources", "$T-others"})});
+  return item.With(change[0].AsString(), Arr({change[1]}));
+}
+
 Value DrawWorld(Draw& draw, const std::string& other) {
   int count = 0;
   const Value bindings =
-      draw.List("bindings", 1, 2, [&](Draw& in) { return DrawBinding(in, "$T-" + std::to_string(count++), other); });
+      draw.List("bindings", 1, 3, [&](Draw& in) { return DrawBinding(in, "$T-" + std::to_string(count++), other); });
   const std::vector<std::string> places = {"", "$NS", other};
   size_t next = 0;
   const Value roles = draw.List("roles", places.size(), places.size(), [&](Draw& in) {
@@ -123,23 +139,29 @@ Value DrawWorld(Draw& draw, const std::string& other) {
   for (const Value& role : roles.items()) {
     if (!role.is_null()) objects = objects.Append(role);
   }
-  const auto edited = static_cast<size_t>(draw.Between("edited", 0, std::ssize(objects.items()) - 1));
-  const std::string edit = draw.Text("edit", {"delete", "empty", "shorten", "replace"});
+  // Half of the edits are of the role of the first binding, so that they often matter.
+  auto edited = static_cast<size_t>(draw.Between("edited", 0, std::ssize(objects.items()) - 1));
+  const bool edits_role = draw.Flag("edits a role");
+  for (size_t i = bindings.size(); edits_role && i < objects.size(); ++i) {
+    if (objects[i]["place"].str() == PlaceOfRole(bindings[0])) edited = i;
+  }
+  const std::string edit = draw.Text("edit", {"delete", "delete", "empty", "shorten", "replace", "alter", "alter"});
   const char* key = IsBinding(objects[edited]) ? "subjects" : "rules";
   const auto items = objects[edited][key].items();
   Value list = Value::Array(std::vector(edit == "shorten" ? items.begin() + 1 : items.end(), items.end()));
   if (edit == "replace") {
     list = IsBinding(objects[edited]) ? Yaml("[{kind: User, name: $T-b}]") : Arr({draw.One("rule", DrawResourceRule)});
   }
+  if (edit == "alter")
+    list = objects[edited][key].WithItem(items.size() - 1, DrawAltered(draw, items[items.size() - 1], other));
   const Value after = objects.WithItem(edited, edit == "delete" ? Value() : objects[edited].With(key, list));
   const auto request = [&](Draw& in) {
-    return DrawRequest(in, in.Flag("later", 6) && edit == "replace" ? after : objects, other);
+    return DrawRequest(in, in.Flag("later", 4) && (edit == "replace" || edit == "alter") ? after : objects, other);
   };
   return Obj({{"objects", objects},
               {"edited", edited},
               {"after", after},
-              {"mistake", draw.Between("mistake", 0, 1)},
-              {"requests", draw.List("requests", 4, 14, request)}});
+              {"requests", draw.List("requests", 6, 16, request)}});
 }
 
 bool Applies(const Value& binding, const Value& review, bool is_generous) {
@@ -187,7 +209,7 @@ void CheckReview(Trial& t, Judge& judge, const Value& objects, const Value& revi
   const auto ask = [&] {
     status = t.Must(t.CreateAt({ns.empty() ? kReviews : kLocalReviews, ns, "", ""}, Obj({{"spec", review}})),
                     "review")["status"];
-    return Value(status["allowed"].AsBool() ? "allowed" : "denied");
+    return Value(!status["allowed"].AsBool() ? "denied" : status["denied"].AsBool() ? "allowed and denied" : "allowed");
   };
   const Value decision = judge.Await(kDecision, "the request " + json, ask, [&](const Reading&) {
     return std::vector{Decision(objects, review, false), Decision(objects, review, true)};
@@ -207,33 +229,13 @@ void CheckReview(Trial& t, Judge& judge, const Value& objects, const Value& revi
   });
 }
 
-Exchange PatchObject(Trial& t, const Value& object, const Value& patch, const std::string& query) {
-  return Send(t, "PATCH", client::PathOf(RefOf(object, NameOf(object))) + query,
-              {.content_type = "application/merge-patch+json", .body = api::ToJson(patch)});
-}
-
-void CheckMistake(Trial& t, const Value& object, int mistake) {
-  const char* other_kind = object["roleRef"]["kind"] == Value("Role") ? "ClusterRole" : "Role";
-  const Value patches = IsBinding(object)
-                            ? Arr({Yaml("{roleRef: {name: $T-other}}"), Value().With({"roleRef", "kind"}, other_kind)})
-                            : Yaml(
-                                  "[{rules: [{apiGroups: [$T.test], resources: [a]}]}, {rules: [{verbs: [get], "
-                                  "apiGroups: [$T.test], resources: [a], nonResourceURLs: [/$T]}]}]");
-  const Value patch = t.Filled(patches[mistake]);
-  t.Equal(kValidity, "the status for the patch " + api::ToJson(patch),
-          PatchObject(t, object, patch, "?dryRun=All").status, 422);
-}
-
 void CheckWorld(Trial& t, const Value& input) {
   Judge judge(t, {kErrorInReason});
   const Value& objects = input["objects"];
-  for (const Value& object : objects.items()) {
-    const Value made = t.Must(t.CreateAt(RefOf(object, ""), object.Without("place")), "create " + NameOf(object));
-    for (const Value& subject : made["subjects"].items()) {
-      t.Equal(kValidity, "the apiGroup of a " + subject["kind"].str(), subject["apiGroup"].str(),
-              subject["kind"] == Value("ServiceAccount") ? "" : "rbac.authorization.k8s.io");
-    }
-  }
+  const auto create = [&](const Value& object) {
+    t.Must(t.CreateAt(RefOf(object, ""), object.Without("place")), "create " + NameOf(object));
+  };
+  for (const Value& object : objects.items()) create(object);
   // The requests that are allowed come first, because they show that the authorizer knows the objects.
   for (const char* decision : {"allowed", "denied"}) {
     for (const Value& review : input["requests"].items()) {
@@ -241,21 +243,27 @@ void CheckWorld(Trial& t, const Value& input) {
     }
   }
   const auto edited = static_cast<size_t>(input["edited"].AsInt());
-  CheckMistake(t, objects[edited], static_cast<int>(input["mistake"].AsInt()));
+  const client::ObjectRef ref = RefOf(objects[edited], NameOf(objects[edited]));
   const Value& after = input["after"];
   if (after[edited].is_null()) {
-    t.Must(t.DeleteAt(RefOf(objects[edited], NameOf(objects[edited]))), "delete");
+    t.Must(t.DeleteAt(ref), "delete");
   } else {
-    t.ExpectEq(PatchObject(t, objects[edited], after[edited].Without("place"), "").status, 200,
-               "the status of the edit");
+    MustSend(t, "PATCH", client::PathOf(ref), 200,
+             {.content_type = "application/merge-patch+json", .body = api::ToJson(after[edited].Without("place"))});
   }
+  Value revoked;
   int asked = 0;
   for (const Value& review : input["requests"].items()) {
     const Value now = Decision(after, review, true);
     const bool has_changed = now != Decision(objects, review, true);
-    if ((!has_changed && now == Value("denied")) || ++asked > 4) continue;
+    if (!has_changed && (now == Value("denied") || ++asked > 3)) continue;
     CheckReview(t, judge, after, review);
     if (has_changed) t.Saw(now == Value("denied") ? "revoked" : "granted later");
+    if (has_changed) revoked = review;
+  }
+  if (after[edited].is_null() && !revoked.is_null()) {
+    create(objects[edited]);
+    CheckReview(t, judge, objects, revoked);
   }
   judge.Finish();
 }
@@ -263,12 +271,12 @@ void CheckWorld(Trial& t, const Value& input) {
 }  // namespace
 
 BEHAVIOUR("properties/rbac/decisions") {
-  const std::string other = NameOf(t.MustCreate(client::kNamespaces, Named(t.UniqueName("kp"))));
+  const std::string other = NameOf(t.MustCreate(client::kNamespaces, Named(t.ns() + "-2")));
   CheckModel(t, {.generate = [&](Draw& draw) { return DrawWorld(draw, other); },
                  .check = CheckWorld,
                  .outcomes = {"allowed", "denied", "revoked"},
                  .covers = {{client::kClusterRoles, "rules"}, {client::kRoleBindings, "subjects"}},
-                 .trials = 60});
+                 .trials = 64});
 }
 
 }  // namespace kp::conformance

@@ -12,21 +12,15 @@ namespace {
 
 constexpr Rule kEscalation{
     "A user may write a role or a binding exactly if the user has all permissions of the role at the object's scope, "
-    "or "
-    "else the verb escalate for a role, or bind for the role of a binding.",
-    "reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping"};
+    "or else the verb escalate for a role, or bind for the role of a binding.",
+    "reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping",
+    "486e3b0911 c4f58445d4 ebac655663 2c38ae46ee ba69395724"};
 constexpr const char* kRbac = "rbac.authorization.k8s.io";
 
 // A scope is "Cluster" or "", which begins the kind of a role or a binding.
 client::Resource RolesAt(const Value& scope) { return scope.empty() ? client::kRoles : client::kClusterRoles; }
 client::Resource BindingsAt(const Value& scope) {
   return scope.empty() ? client::kRoleBindings : client::kClusterRoleBindings;
-}
-
-Value BindingOf(const std::string& name, const Value& role_scope, const std::string& role, const Value& subject) {
-  return Named(name)
-      .With("roleRef", Obj({{"apiGroup", kRbac}, {"kind", role_scope.str() + "Role"}, {"name", role}}))
-      .With("subjects", Arr({subject}));
 }
 
 // The scopes of a binding and of its role.
@@ -49,7 +43,11 @@ Value DrawWantedRule(Draw& draw, const Value& grants, const Value& scope) {
   if (held.empty()) return DrawResourceRule(draw);
   const Value rule = held[static_cast<size_t>(draw.Between("held", 0, std::ssize(held) - 1))];
   const bool is_path = rule.Has("nonResourceURLs");
-  const Value other = is_path ? draw.One("path rule", DrawPathRule) : draw.One("rule", DrawResourceRule);
+  // Two rules that the user holds need not cover their combination.
+  const Value second = held[static_cast<size_t>(draw.Between("second", 0, std::ssize(held) - 1))];
+  const Value other = second != rule && second.Has("nonResourceURLs") == is_path && draw.Flag("combined") ? second
+                      : is_path ? draw.One("path rule", DrawPathRule)
+                                : draw.One("rule", DrawResourceRule);
   const std::string list = is_path
                                ? draw.Text("list of paths", {"nonResourceURLs", "nonResourceURLs", "verbs"})
                                : draw.Text("list", {"verbs", "apiGroups", "resources", "resources", "resourceNames"});
@@ -59,11 +57,16 @@ Value DrawWantedRule(Draw& draw, const Value& grants, const Value& scope) {
   return WithoutRealPermissions(rule.With(list, change == "extend" ? rule[list].Append(other[list][0]) : other[list]));
 }
 
+// The plain method is POST for a creation, and PUT for an update. A patch creates by server-side apply.
+Value DrawMethod(Draw& draw) { return draw.Pick("by", {"plain method", "plain method", "patch"}); }
+
 Value DrawEscalation(Draw& draw) {
-  Value grants = draw.List("grants", 1, 2, [](Draw& in) {
+  Value grants = draw.List("grants", 1, 3, [](Draw& in) {
     const Value scopes = DrawScopes(in);
-    return Obj(
-        {{"scopes", scopes}, {"rules", in.List("rules", 1, 3, [&](Draw& of) { return DrawRuleAt(of, scopes[1]); })}});
+    return Obj({{"scopes", scopes},
+                {"to", in.Pick("to", {"User", "Group"})},
+                {"is elsewhere", scopes[0].empty() && in.Flag("is elsewhere", 5)},
+                {"rules", in.List("rules", 1, 3, [&](Draw& of) { return DrawRuleAt(of, scopes[1]); })}});
   });
   const Value held = grants;
   const auto wanted = [&](Draw& in, const Value& scope) {
@@ -71,33 +74,40 @@ Value DrawEscalation(Draw& draw) {
   };
   const Value scopes = DrawScopes(draw);
   const Value target = Obj({{"scopes", scopes}, {"rules", wanted(draw, scopes[1])}});
-  // These verbs are granted only for the trial's own role.
+  // These verbs are granted only for the trial's own role, or in the test's namespaces.
   if (const Value verb = draw.Pick("verb", {nullptr, "bind", "escalate"}); !verb.is_null()) {
     const bool is_other_kind = draw.Flag("other kind", 5);
     const Value rule = Obj({{"apiGroups", Arr({kRbac})},
                             {"verbs", Arr({verb})},
                             {"resources", Arr({scopes[1].empty() != is_other_kind ? "roles" : "clusterroles"})},
                             {"resourceNames", Arr({draw.Flag("other name", 5) ? "$T-other" : "$T-target"})}});
-    grants = grants.WithItem(0, grants[0].With("rules", grants[0]["rules"].Append(rule)));
+    const bool is_for_all = grants[0]["scopes"][0].empty() && draw.Flag("all names");
+    grants = grants.WithItem(
+        0, grants[0].With("rules", grants[0]["rules"].Append(is_for_all ? rule.Without("resourceNames") : rule)));
   }
   const auto write = [&](Draw& in) {
-    const std::string action =
-        in.Text("do", {"create role", "create role", "create role", "update role", "create binding", "update binding"});
-    if (action == "update binding") return Obj({{"do", action}, {"scope", scopes[0]}});
+    const std::string action = in.Text("do", {"create role", "create role", "create role", "update role",
+                                              "create binding", "update binding", "label role"});
+    if (action == "label role") return Obj({{"do", action}, {"scope", scopes[1]}, {"rules", target["rules"]}});
+    if (action == "update binding") return Obj({{"do", action}, {"scope", scopes[0]}, {"by", DrawMethod(in)}});
     const Value scope = action == "update role" || (action == "create binding" && scopes[1].empty())
                             ? scopes[1]
                             : in.Pick("scope", {"", "Cluster"});
-    const Value drawn = Obj({{"do", action}, {"scope", scope}});
+    const Value drawn = Obj({{"do", action}, {"scope", scope}, {"by", DrawMethod(in)}});
     return action == "create binding" ? drawn : drawn.With("rules", wanted(in, scope));
   };
-  return Obj({{"grants", grants}, {"target", target}, {"writes", draw.List("writes", 3, 15, write)}});
+  return Obj({{"grants", grants},
+              {"target", target},
+              {"has namesake", draw.Flag("has namesake", 3)},
+              {"writes", draw.List("writes", 3, 15, write)}});
 }
 
 bool Holds(const Value& grants, const Value& scope, const Value& request, bool is_generous) {
   // The text does not say whether the paths of a ClusterRole matter to a RoleBinding, in which they have no effect.
   if (request.Has("path") && scope.empty() && is_generous) return true;
   return std::ranges::any_of(grants.items(), [&](const Value& grant) {
-    const bool applies = !grant["scopes"][0].empty() || (scope.empty() && !request.Has("path"));
+    const bool applies =
+        !grant["scopes"][0].empty() || (scope.empty() && !request.Has("path") && !grant["is elsewhere"].AsBool());
     return applies && std::ranges::any_of(grant["rules"].items(),
                                           [&](const Value& rule) { return Allows(rule, request, is_generous); });
   });
@@ -124,26 +134,43 @@ std::vector<std::vector<Value>> GrantsOf(const Value& role) {
 }
 
 Context::ApiResult TryWrite(Trial& t, const Value& input, const Value& write) {
-  const std::string action = write["do"].str();
-  const client::Resource resource = write.Has("rules") ? RolesAt(write["scope"]) : BindingsAt(write["scope"]);
-  const Value object = write.Has("rules") ? Obj({{"rules", write["rules"]}})
-                                          : BindingOf("", input["target"]["scopes"][1], t.Name("target"),
-                                                      Obj({{"kind", "User"}, {"name", t.Name("friend")}}));
-  if (action.starts_with("create"))
-    return t.Create(resource, object.With({"metadata", "name"}, t.Name("new")), {.dry_run = true});
-  return t.Patch(resource, t.Name("target"), client::PatchType::kMerge, object.Without("metadata"), "",
-                 {.dry_run = true});
+  const bool is_new = write["do"].AsString().starts_with("create");
+  const bool is_role = write.Has("rules");
+  const std::string name = t.Name(is_new ? "new" : "target");
+  const client::Resource resource = is_role ? RolesAt(write["scope"]) : BindingsAt(write["scope"]);
+  if (write["do"] == Value("label role")) {
+    return t.Patch(resource, name, client::PatchType::kMerge, Yaml("{metadata: {labels: {a: b}}}"), "",
+                   {.dry_run = true});
+  }
+  const Value object = (is_role ? Named(name).With("rules", write["rules"])
+                                : BindingOf(name, input["target"]["scopes"][1].str() + "Role", t.Name("target"),
+                                            Obj({{"kind", "User"}, {"name", t.Name("friend")}})))
+                           .With("apiVersion", resource.GroupVersion())
+                           .With("kind", write["scope"].str() + (is_role ? "Role" : "RoleBinding"));
+  client::WriteOptions options{.dry_run = true};
+  if (write["by"] != Value("patch"))
+    return is_new ? t.Create(resource, object, options) : t.Update(resource, object, "", options);
+  options.field_manager = "kubeproof";
+  return t.Patch(resource, name, is_new ? client::PatchType::kApply : client::PatchType::kMerge, object, "", options);
 }
 
 void CheckEscalation(Trial& t, const Value& input, const std::string& writers) {
-  const auto grant = [&](const Value& drawn, const std::string& name, const std::string& user) {
-    t.MustCreate(RolesAt(drawn["scopes"][1]), Named(name).With("rules", drawn["rules"]));
-    t.MustCreate(BindingsAt(drawn["scopes"][0]),
-                 BindingOf(name, drawn["scopes"][1], name, Obj({{"kind", "User"}, {"name", user}})));
+  const auto create = [&](const Value& drawn, const client::Resource& resource, const Value& object) {
+    const std::string ns = t.ns() + (drawn["is elsewhere"].AsBool() ? "-2" : "");
+    t.Must(t.CreateAt({resource, resource.namespaced ? ns : "", "", ""}, object), "create " + NameOf(object));
   };
-  for (size_t i = 0; i < input["grants"].size(); ++i)
-    grant(input["grants"][i], t.Name(std::to_string(i)), t.Name("user"));
-  grant(input["target"], t.Name("target"), t.Name("stranger"));
+  const auto grant = [&](const Value& drawn, const std::string& name, const Value& subject) {
+    create(drawn, RolesAt(drawn["scopes"][1]), Named(name).With("rules", drawn["rules"]));
+    create(drawn, BindingsAt(drawn["scopes"][0]), BindingOf(name, drawn["scopes"][1].str() + "Role", name, subject));
+  };
+  for (size_t i = 0; i < input["grants"].size(); ++i) {
+    const Value& drawn = input["grants"][i];
+    grant(drawn, t.Name(std::to_string(i)), Obj({{"kind", drawn["to"]}, {"name", t.Name(drawn["to"].AsString())}}));
+  }
+  // This is a group with the name of the user.
+  grant(input["target"], t.Name("target"), Obj({{"kind", "Group"}, {"name", t.Name("User")}}));
+  if (input["has namesake"].AsBool())
+    t.MustCreate(RolesAt(input["target"]["scopes"][1].empty() ? "Cluster" : ""), Named(t.Name("target")));
   Judge judge(t);
   const auto check = [&](const Value& write) {
     const auto send = [&] { return Value(VerdictOf(TryWrite(t, input, write))); };
@@ -162,7 +189,7 @@ void CheckEscalation(Trial& t, const Value& input, const std::string& writers) {
   std::map<std::string, Value> ordered;
   for (const Value& write : input["writes"].items())
     ordered[VerdictFor(input, write, t.Name("target"), false).str() + api::ToJson(write)] = write;
-  t.As({.user = t.Name("user"), .groups = {writers}}, [&] {
+  t.As({.user = t.Name("User"), .groups = {writers, t.Name("Group")}}, [&] {
     for (const auto& [key, write] : ordered) check(write);
   });
 }
@@ -172,11 +199,11 @@ void CheckEscalation(Trial& t, const Value& input, const std::string& writers) {
 BEHAVIOUR("properties/rbac/escalation") {
   const std::string writers = t.UniqueName("writers");
   const Value rule =
-      Yaml("{verbs: [create, patch], resources: [roles, clusterroles, rolebindings, clusterrolebindings]}");
+      Yaml("{verbs: [create, update, patch], resources: [roles, clusterroles, rolebindings, clusterrolebindings]}");
   t.MustCreate(client::kClusterRoles, Named(writers).With("rules", Arr({rule.With("apiGroups", Arr({kRbac}))})));
   t.MustCreate(client::kClusterRoleBindings,
-               BindingOf(writers, "Cluster", writers, Obj({{"kind", "Group"}, {"name", writers}})));
-  (void)t.ns();
+               BindingOf(writers, "ClusterRole", writers, Obj({{"kind", "Group"}, {"name", writers}})));
+  t.MustCreate(client::kNamespaces, Named(t.ns() + "-2"));
   t.As({.user = writers, .groups = {writers}}, [&] {
     t.Eventually("the group may create empty roles",
                  [&] { return t.Create(client::kRoles, Named("empty"), {.dry_run = true}).ok(); });
@@ -184,7 +211,7 @@ BEHAVIOUR("properties/rbac/escalation") {
   CheckModel(t, {.generate = DrawEscalation,
                  .check = [&](Trial& trial, const Value& input) { CheckEscalation(trial, input, writers); },
                  .outcomes = {"role admitted", "role forbidden", "binding admitted", "binding forbidden"},
-                 .trials = 55});
+                 .trials = 48});
 }
 
 }  // namespace kp::conformance

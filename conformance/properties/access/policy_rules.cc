@@ -1,6 +1,9 @@
 #include "conformance/properties/access/policy_rules.h"
 
 #include <algorithm>
+#include <map>
+
+#include "reference/api/codecs/json.h"
 
 namespace kp::conformance {
 
@@ -8,12 +11,13 @@ bool Contains(const Value& list, const Value& item) { return std::ranges::count(
 
 Value DrawResourceRule(Draw& draw) {
   Value rule = Value::EmptyObject();
-  draw.Set(rule, "verbs", {Arr({"get"}), Arr({"list", "get"}), Arr({"*"}), Arr({"$T", "update"}), Arr({"list", "*"})});
+  draw.Set(rule, "verbs", {Arr({"get"}), Arr({"list", "get"}), Arr({"*"}), Arr({"$T", "Update"}), Arr({"list", "*"})});
   draw.Set(rule, "apiGroups", {Arr({"$T.test"}), Arr({"other.$T.test", "$T.test"}), Arr({"*"}), Arr({""})});
   draw.Set(rule, "resources",
            {Arr({"$T-things"}), Arr({"$T-others", "$T-things"}), Arr({"$T-things/status"}), Arr({"*"}),
-            Arr({"$T-things/scale", "$T-others"}), Arr({"*/status"}), Arr({"$T-things/*"}), Arr({"$T-others", "*"})});
-  draw.Set(rule, "resourceNames", {nullptr, nullptr, Arr({}), Arr({"a"}), Arr({"b", "a"}), Arr({"*"})});
+            Arr({"$T-things/scale", "$T-Others"}), Arr({"*/status"}), Arr({"$T-things/*"}), Arr({"$T-others", "*"})});
+  draw.Set(rule, "resourceNames",
+           {nullptr, nullptr, Arr({}), Arr({"a"}), Arr({"b", "a"}), Arr({"A", "b:c"}), Arr({"*"})});
   return WithoutRealPermissions(rule);
 }
 
@@ -21,7 +25,7 @@ Value DrawPathRule(Draw& draw) {
   Value rule = Value::EmptyObject();
   draw.Set(rule, "verbs", {Arr({"get"}), Arr({"post", "get"}), Arr({"*"})});
   draw.Set(rule, "nonResourceURLs",
-           {Arr({"/$T/a"}), Arr({"/$T/a/*"}), Arr({"/$T/a*"}), Arr({"/$T/b", "/$T/a/"}), Arr({"/$T/b/*", "/$T/a"}),
+           {Arr({"/$T/a"}), Arr({"/$T/a/*"}), Arr({"/$T/a*"}), Arr({"/$T/B", "/$T/a/"}), Arr({"/$T/b/*", "/$T/a"}),
             Arr({"*"})});
   return WithoutRealPermissions(rule);
 }
@@ -47,10 +51,10 @@ bool Allows(const Value& rule, const Value& request, bool is_generous) {
   }
   const std::string resource = request["resource"].str();
   const std::string subresource = request["subresource"].empty() ? "" : "/" + request["subresource"].str();
-  const bool is_implied =
-      !subresource.empty() && (covers("resources", "*" + subresource) || covers("resources", resource + "/*"));
-  return covers("apiGroups", request["group"].str()) &&
-         (covers("resources", resource + subresource) || (is_generous && is_implied)) &&
+  // The reference of SelfSubjectRulesReview defines "*/status".
+  const bool is_implied = !subresource.empty() && (covers("resources", "*" + subresource) ||
+                                                   (is_generous && covers("resources", resource + "/*")));
+  return covers("apiGroups", request["group"].str()) && (covers("resources", resource + subresource) || is_implied) &&
          (rule["resourceNames"].empty() || Contains(rule["resourceNames"], request["name"]));
 }
 
@@ -74,6 +78,22 @@ std::vector<Value> RequestsOf(const Value& rule) {
     }
   }
   return requests;
+}
+
+Value PermissionsOf(const Value& rules) {
+  std::map<std::string, Value> all;
+  for (const Value& rule : rules.items()) {
+    for (const Value& request : RequestsOf(rule)) all[api::ToJson(request)] = request;
+  }
+  std::vector<Value> sorted;
+  for (const auto& [json, request] : all) sorted.push_back(request);
+  return Value::Array(std::move(sorted));
+}
+
+Value BindingOf(const std::string& name, const std::string& kind, const std::string& role, const Value& subject) {
+  return Named(name)
+      .With("roleRef", Obj({{"apiGroup", "rbac.authorization.k8s.io"}, {"kind", kind}, {"name", role}}))
+      .With("subjects", Arr({subject}));
 }
 
 }  // namespace kp::conformance

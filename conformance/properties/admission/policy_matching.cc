@@ -2,6 +2,7 @@
 // API group, invented resources or names of its trial, and also requires the trial's label or one of its names.
 #include <algorithm>
 
+#include "conformance/properties/admission/policy_expressions.h"
 #include "conformance/properties/admission/policy_world.h"
 #include "conformance/properties/selected_labels.h"
 #include "conformance/trials/model.h"
@@ -14,7 +15,15 @@ constexpr Rule kMatching{
     "A binding acts on a request exactly if both it and its policy match the request, no match condition is false, and "
     "a validation is false for one of its parameters, or there is a failure and failurePolicy is Fail.",
     "reference/kubernetes-api/policy-resources/validating-admission-policy-binding-v1/"
-    "#ValidatingAdmissionPolicyBinding"};
+    "#ValidatingAdmissionPolicyBinding",
+    "57e5447003 a8a9043a76 9d8d555637 6239e0ad5d fa8e35ba43 2f98b981dd ec0f74f02c f0903650d8 9b42f2c766 d28c089b05 "
+    "5b9e8a5735 c6800a48ce 53f97c4c0f b20c40f5ef b1d091c654 7b3bc41f6b b2eecb8f22 b0edae05e1 be8c3e2f5d e1f4e1d300 "
+    "8c51f46264 7007c83849 e8670c968d e07b00226d dbdcc68594 064e66546c 1151dd819d 6a8d7a7762 304efe546f 2d993f47a9 "
+    "4e601e9317 dc29f72812 747b4855bc d9cc7ca418 5a012793f8 a995d6037a 921b5fa777 b3b8407f79 5d63f82761 a90fe8dc2e "
+    "317cb53e1b 3452f8c295 73ea5e98c1 c9e4fc852e 22682c884e ab4cb190fc 215b2f65ef 12b2d1539a "
+    "e5dc70007f aed543775c 88d0e85213 4e01b0de87 6fe211cd8e 468556eb5a e8ad78d74e 5b4f979948 0f718f52bd a51b2b5dba "
+    "8a9883e6c4 e2fcff672d 66e0c2b494 dbc226a0ce 083ed0f2e9 539741b495 61dfa2d593 52c61196e2 6d8d5784b7 2622224a27 "
+    "d2703f3469 898b1b1093"};
 constexpr std::string_view kMatchesParent = "subresource-wildcard-matches-the-resource";
 constexpr std::string_view kAlwaysDenies = "misconfigured-binding-ignores-its-actions";
 constexpr std::string_view kLacksNamespace = "match-conditions-lack-the-namespace-object";
@@ -120,7 +129,7 @@ Value DrawPolicy(Draw& draw, const PolicyWorld& world, bool is_by_name) {
 }
 
 Value DrawPolicyBinding(Draw& draw, const PolicyWorld& world, const Value& policy) {
-  Value binding = Obj({{"policyName", "$T"}});
+  Value binding = Obj({{"policyName", draw.Flag("other policy", 16) ? "$T-missing" : "$T"}});
   const Value warn = Arr({"Warn"});
   draw.Set(
       binding, "validationActions",
@@ -134,6 +143,22 @@ Value DrawPolicyBinding(Draw& draw, const PolicyWorld& world, const Value& polic
   const size_t ns =
       static_cast<size_t>(draw.Between("namespace", 0, policy["paramKind"]["kind"] == Value("Global") ? 7 : 3));
   return binding.With("paramRef", ns == 1 || ns == 2 ? ref.With("namespace", NameOf(world.namespaces[ns - 1])) : ref);
+}
+
+// An edit gives the policy, or the binding with the number `of`, another value in one `field`. Without a field, it
+// deletes the object, which is later created again.
+Value DrawPolicyEdit(Draw& draw, const PolicyWorld& world, const Value& policy, bool is_by_name) {
+  const std::string field = draw.Text("field", {"failurePolicy", "matchConstraints", "matchConditions", "validations",
+                                                "", "validationActions", "matchResources", "paramRef", "policyName"});
+  if (field.empty()) return Obj({{"of", draw.Pick("of", {nullptr, 0, 1})}});
+  const Value edit = Obj({{"field", field}});
+  if (field == "failurePolicy") return edit.With("to", policy[field] == Value("Ignore") ? "Fail" : "Ignore");
+  if (field == "validations") return edit.With("to", Yaml("[{expression: 'true'}]"));
+  if (field == "matchConstraints") return edit.With("to", DrawConstraints(draw, world, is_by_name));
+  if (field == "matchConditions")
+    return edit.With("to", policy.Has(field) ? Value() : Yaml("[{name: a, expression: oldObject == null}]"));
+  return edit.With("of", draw.Between("binding", 0, 1))
+      .With("to", field == "policyName" ? "$T-missing" : DrawPolicyBinding(draw, world, policy)[field]);
 }
 
 Value DrawPolicyTrial(Draw& draw, const PolicyWorld& world) {
@@ -163,10 +188,12 @@ Value DrawPolicyTrial(Draw& draw, const PolicyWorld& world) {
         .With("version", drawn["resource"] == Value("namespaces") ? "v1" : in.Pick("version", {"v1", "v2"}));
   };
   const Value policy = draw.One("policy", [&](Draw& in) { return DrawPolicy(in, world, is_by_name); });
-  return Obj({{"policy", policy},
-              {"bindings", draw.List("bindings", 2, 5, [&](Draw& in) { return DrawPolicyBinding(in, world, policy); })},
-              {"stored", stored},
-              {"requests", draw.List("requests", 3, 13, request)}});
+  return Obj(
+      {{"policy", policy},
+       {"bindings", draw.List("bindings", 2, 5, [&](Draw& in) { return DrawPolicyBinding(in, world, policy); })},
+       {"edits", draw.List("edits", 3, 3, [&](Draw& in) { return DrawPolicyEdit(in, world, policy, is_by_name); })},
+       {"stored", stored},
+       {"requests", draw.List("requests", 3, 13, request)}});
 }
 
 bool IsNamespaced(const Value& request) { return Lists(Arr({kLocals, "pods"}), request["resource"]); }
@@ -238,6 +265,7 @@ Evaluation Evaluate(const Value& policy, const Value& ref, const Value& request,
     passes = std::ranges::all_of(found, [](const Value& each) { return each["spec"]["passes"].AsBool(); });
   }
   if (is_skipped) return Evaluation::kPasses;
+  if (!has_error && policy["validations"] == Yaml("[{expression: 'true'}]")) return Evaluation::kPasses;
   const auto is_error = [](const Value& each) { return each["expression"] == Value(kError); };
   if (has_error || is_error(policy["variables"][1]) || std::ranges::any_of(policy["validations"].items(), is_error))
     return Evaluation::kFailure;
@@ -250,10 +278,12 @@ std::vector<Value> ResultsOf(const Value& input, const Value& request, const Pol
   const Value& policy = input["policy"];
   std::vector<Value> denials;
   Value warning = Value::EmptyArray();
-  for (size_t i = 0; i < input["bindings"].size() && Matches(policy["matchConstraints"], request, world, reading);
-       ++i) {
+  const bool is_matched = !policy.is_null() && Matches(policy["matchConstraints"], request, world, reading);
+  for (size_t i = 0; is_matched && i < input["bindings"].size(); ++i) {
     const Value& binding = input["bindings"][i];
-    if (!Matches(binding["matchResources"], request, world, reading)) continue;
+    if (binding.is_null() || binding["policyName"].AsString().ends_with("-missing") ||
+        !Matches(binding["matchResources"], request, world, reading))
+      continue;
     const Evaluation evaluation = Evaluate(policy, binding["paramRef"], request, world, reading);
     if (evaluation == Evaluation::kPasses ||
         (evaluation != Evaluation::kFalse && policy["failurePolicy"] == Value("Ignore")))
@@ -270,36 +300,74 @@ std::vector<Value> ResultsOf(const Value& input, const Value& request, const Pol
   return denials.empty() ? std::vector{Obj({{"warnings of the bindings", warning}})} : denials;
 }
 
+std::string NameOfBinding(Trial& t, size_t number) { return t.Name("binding-" + std::to_string(number)); }
+
+void CheckRequest(Trial& t, Judge& judge, const Value& input, const Value& request, const PolicyWorld& world) {
+  const bool connects = request["operation"] == Value("CONNECT");
+  const auto allowed = [&](const Reading& reading) { return ResultsOf(input, request, world, reading); };
+  if ((connects && !world.admits_connections) || allowed({}).empty() || allowed({kMatchesParent}).empty() ||
+      allowed({kLacksNamespace}).empty() || allowed({kMatchesParent, kLacksNamespace}).empty())
+    return;
+  const auto send = [&] {
+    const Exchange answer = world.Try(t, request);
+    if (answer.status >= 300 && !(connects && answer.status == 404)) return Obj({{"denied with", answer.status}});
+    Value warning = Value::EmptyArray();
+    for (size_t i = 0; i < input["bindings"].size(); ++i) {
+      if (HasWarning(answer, NameOfBinding(t, i))) warning = warning.Append(i);
+    }
+    return Obj({{"warnings of the bindings", warning}});
+  };
+  const Value result = judge.Await(kMatching, "the result of " + api::ToJson(request), send, allowed);
+  t.Saw(result.Has("denied with") ? "denied" : result["warnings of the bindings"].empty() ? "ignored" : "warned");
+}
+
+// Returns false, and does nothing, if the edit would change the result of no request.
+bool CheckEdit(Trial& t, Judge& judge, const Value& input, const Value& edit, const PolicyWorld& world) {
+  const bool is_policy = edit["of"].is_null();
+  const auto number = static_cast<size_t>(edit["of"].AsInt());
+  const Value& before = is_policy ? input["policy"] : input["bindings"][number];
+  const std::string field = edit["field"].str();
+  const Value spec = field.empty()          ? Value()
+                     : edit["to"].is_null() ? before.Without(field)
+                                            : before.With(field, edit["to"]);
+  const Value after =
+      is_policy ? input.With("policy", spec) : input.With("bindings", input["bindings"].WithItem(number, spec));
+  const auto requests = input["requests"].items();
+  const Value* changed = std::ranges::find_if(requests, [&](const Value& request) {
+    return ResultsOf(input, request, world, {}) != ResultsOf(after, request, world, {});
+  });
+  if (changed == requests.end()) return false;
+  const auto& resource = is_policy ? client::kValidatingAdmissionPolicies : client::kValidatingAdmissionPolicyBindings;
+  const std::string name = is_policy ? t.prefix() : NameOfBinding(t, number);
+  if (spec.is_null()) {
+    t.MustDelete(resource, name);
+  } else {
+    t.MustPatch(resource, name, client::PatchType::kJson,
+                Arr({Yaml("{op: replace, path: /spec}").With("value", spec)}));
+  }
+  AwaitCompilation(t);
+  CheckRequest(t, judge, after, *changed, world);
+  t.Saw("edited");
+  if (!spec.is_null()) return true;
+  t.MustCreate(resource, Named(name).With("spec", before));
+  AwaitCompilation(t);
+  CheckRequest(t, judge, input, *changed, world);
+  return true;
+}
+
 void CheckPolicyTrial(Trial& t, const Value& input, const PolicyWorld& world) {
-  const Value& stored = input["stored"];
-  t.Must(t.CreateAt(world.RefOf(stored.With("version", "v1")),
-                    world.ObjectOf(stored.With("version", "v1").With("name", t.Name("old")), stored["old"])),
-         "create an object");
+  const Value stored = input["stored"].With("version", "v1").With("name", t.Name("old"));
+  t.Must(t.CreateAt(world.RefOf(stored), world.ObjectOf(stored, stored["old"])), "create an object");
   t.MustCreate(client::kValidatingAdmissionPolicies, Named(t.prefix()).With("spec", input["policy"]));
-  const auto name_of = [&](size_t i) { return t.Name("binding-" + std::to_string(i)); };
   for (size_t i = 0; i < input["bindings"].size(); ++i) {
-    t.MustCreate(client::kValidatingAdmissionPolicyBindings, Named(name_of(i)).With("spec", input["bindings"][i]));
+    t.MustCreate(client::kValidatingAdmissionPolicyBindings,
+                 Named(NameOfBinding(t, i)).With("spec", input["bindings"][i]));
   }
   world.AwaitBindings(t);
   Judge judge(t, {kMatchesParent, kAlwaysDenies, kLacksNamespace});
-  for (const Value& request : input["requests"].items()) {
-    const bool connects = request["operation"] == Value("CONNECT");
-    if (connects && !world.admits_connections) continue;
-    const auto allowed = [&](const Reading& reading) { return ResultsOf(input, request, world, reading); };
-    if (allowed({}).empty() || allowed({kMatchesParent}).empty() || allowed({kLacksNamespace}).empty() ||
-        allowed({kMatchesParent, kLacksNamespace}).empty())
-      continue;
-    const auto send = [&] {
-      const Exchange answer = world.Try(t, request);
-      if (answer.status >= 300 && !(connects && answer.status == 404)) return Obj({{"denied with", answer.status}});
-      Value warning = Value::EmptyArray();
-      for (size_t i = 0; i < input["bindings"].size(); ++i) {
-        if (HasWarning(answer, name_of(i))) warning = warning.Append(i);
-      }
-      return Obj({{"warnings of the bindings", warning}});
-    };
-    const Value result = judge.Await(kMatching, "the result of " + api::ToJson(request), send, allowed);
-    t.Saw(result.Has("denied with") ? "denied" : result["warnings of the bindings"].empty() ? "ignored" : "warned");
+  for (const Value& request : input["requests"].items()) CheckRequest(t, judge, input, request, world);
+  for (const Value& edit : input["edits"].items()) {
+    if (CheckEdit(t, judge, input, edit, world)) break;
   }
   judge.Finish();
 }
@@ -310,11 +378,12 @@ BEHAVIOUR("properties/admission/policy-matching") {
   const PolicyWorld world = PreparePolicies(t);
   CheckModel(t, {.generate = [&](Draw& draw) { return DrawPolicyTrial(draw, world); },
                  .check = [&](Trial& trial, const Value& input) { CheckPolicyTrial(trial, input, world); },
-                 .outcomes = {"denied", "warned", "ignored"},
+                 .outcomes = {"denied", "warned", "ignored", "edited"},
                  .covers = {{client::kValidatingAdmissionPolicies, "spec"},
                             {client::kValidatingAdmissionPolicyBindings, "spec"}},
                  .trials = 50,
-                 .at_once = 15});
+                 .at_once = 25});
+  if (t.cluster().Has("identities")) CheckPolicyExpressions(t, world);
 }
 
 }  // namespace kp::conformance

@@ -87,7 +87,7 @@ void PolicyWorld::AwaitBindings(Trial& t) const {
   const std::string name = t.Name("marker");
   BindMarker(t, *this, name);
   t.Eventually("the bindings are in effect", [&] {
-    if (HasStockApiserver(t)) t.Sleep(600ms);  // it compiles policies once a second, so earlier requests are wasted
+    AwaitCompilation(t);
     return HasWarning(Try(t, CreationOf(kLocals, Obj({{"marker", name}}))), name);
   });
 }
@@ -96,7 +96,7 @@ PolicyWorld PreparePolicies(Context& t) {
   PolicyWorld world{.group = t.UniqueName("g") + ".example.com", .marker = t.UniqueName("marker")};
   world.namespaces.push_back(t.MustGet(client::kNamespaces, t.ns()));
   world.namespaces.push_back(
-      t.MustCreate(client::kNamespaces, WithLabels(Named(t.UniqueName("kp")), Yaml("{colour: red}"))));
+      t.MustCreate(client::kNamespaces, WithLabels(Named(t.ns() + "-2"), Yaml("{colour: red}"))));
   DefineKind(t, {world.group, "v1", kGlobals, false}, "Global");
   DefineKind(t, {world.group, "v1", kLocals, true}, "Local");
   const std::vector<std::string> names = {"red", "blue", "plain"};
@@ -124,6 +124,10 @@ PolicyWorld PreparePolicies(Context& t) {
   world.admits_connections = AdmitsConnections(t, world);
   if (!world.admits_connections) t.Step("the cluster does not admit connections to pods, so they are left out");
   return world;
+}
+
+void AwaitCompilation(Context& t) {
+  if (HasStockApiserver(t)) t.Sleep(600ms);
 }
 
 bool HasWarning(const Exchange& answer, std::string_view own_text) {

@@ -36,6 +36,9 @@ struct PolicyWorld {
 
 PolicyWorld PreparePolicies(Context& t);
 
+// Kubernetes compiles policies once a second, so requests that directly follow a change would be wasted.
+void AwaitCompilation(Context& t);
+
 bool HasWarning(const Exchange& answer, std::string_view own_text);
 
 }  // namespace kp::conformance
