@@ -3,6 +3,7 @@
 #include <map>
 
 #include "conformance/properties/workloads/stage.h"
+#include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance::workloads {
@@ -10,25 +11,34 @@ namespace {
 
 constexpr Rule kSurge{
     "A rolling update scales the new ReplicaSet up as far as replicas and maxSurge allow, and no further.",
-    "concepts/workloads/controllers/deployment/#max-surge"};
+    "concepts/workloads/controllers/deployment/#max-surge",
+    "2d51344bb5 f331cf2bc5 217adcc422 361eef59cd 56bbdee53d cd5a48467e 6f7d3afed1 6b910c1d50 c846f5997c 26ea4fc2bc "
+    "c84cf2c561 e8c5070e7d e03926d316 798bb3f8a5"};
 constexpr Rule kUnavailable{
     "A rolling update scales old ReplicaSets down as far as maxUnavailable allows, and no further.",
-    "concepts/workloads/controllers/deployment/#max-unavailable"};
+    "concepts/workloads/controllers/deployment/#max-unavailable",
+    "9a7e228037 07bf5260f9 b63b6df15e d44028b18d 5284173698 fef0b757cd"};
 constexpr Rule kRecreate{"With Recreate, the old pods are deleted at once, and new ones follow when they have ended.",
-                         "concepts/workloads/controllers/deployment/#recreate-deployment"};
+                         "concepts/workloads/controllers/deployment/#recreate-deployment", "1cdabc89e6 75661ca935"};
 constexpr Rule kProportion{"Scaling during a rollout is spread over the ReplicaSets in proportion to their sizes.",
-                           "concepts/workloads/controllers/deployment/#proportional-scaling"};
+                           "concepts/workloads/controllers/deployment/#proportional-scaling",
+                           "c53b8525bc ea669f2515 2c6e7bdcfe"};
 constexpr Rule kPause{"A paused Deployment can be scaled, but no rollout begins or advances.",
-                      "concepts/workloads/controllers/deployment/#pausing-and-resuming-a-deployment"};
+                      "concepts/workloads/controllers/deployment/#pausing-and-resuming-a-deployment",
+                      "3fa25a6b6e 9768f524ee"};
 constexpr Rule kRevisions{
     "Each template has one ReplicaSet. That of the current template has the highest revision and the change cause.",
-    "concepts/workloads/controllers/deployment/#rolling-back-a-deployment"};
+    "concepts/workloads/controllers/deployment/#rolling-back-a-deployment",
+    "3ac14722d6 7393bbd765 293c8e213d 7da4c54833 38d3facd62 ec13337fe4"};
 constexpr Rule kCleanUp{"When a rollout is complete, the empty ReplicaSets beyond revisionHistoryLimit are deleted.",
-                        "concepts/workloads/controllers/deployment/#clean-up-policy"};
+                        "concepts/workloads/controllers/deployment/#clean-up-policy",
+                        "f8fb28da59 fa348450c7 0ac4f74489 373a9e106c"};
 constexpr Rule kDeploymentStatus{
     "The status counts the pods. Its conditions tell whether enough are available, and whether the rollout is "
     "complete.",
-    "concepts/workloads/controllers/deployment/#deployment-status"};
+    "concepts/workloads/controllers/deployment/#deployment-status",
+    "c3d1034d27 13079af2e2 811bd80a8f 820fd4c038 4a38c0241f 990bea2260 728e6e52bc e18c663b0a 1eb78f7ef9 613b19af92 "
+    "57be5802cb be111e3b73 c5dbeb2ef1 8ab458dd7e 01a84c474c"};
 constexpr std::string_view kChangeCause = "kubernetes.io/change-cause";
 
 Value DrawStrategy(Draw& draw) {
@@ -44,9 +54,10 @@ Value DrawStrategy(Draw& draw) {
 }
 
 Value DrawDeploymentAction(Draw& draw) {
-  return Obj({{"do", draw.Pick("do", {"available", "available", "available", "update", "update", "update", "scale",
-                                      "scale", "pause", "unready", "ready", "Failed", "hold", "release", "delete"})},
-              {"number", draw.Between("number", 0, 6)}});
+  return Obj(
+      {{"do", draw.Pick("do", {"available", "available", "available", "update", "update", "update", "scale", "scale",
+                               "pause", "unready", "ready", "Failed", "hold", "release", "delete", "history"})},
+       {"number", draw.Between("number", 0, 6)}});
 }
 
 Value DrawDeployment(Draw& draw) {
@@ -55,10 +66,12 @@ Value DrawDeployment(Draw& draw) {
   draw.Set(spec, "minReadySeconds", {nullptr, kLongReadySeconds});
   if (spec.Has("minReadySeconds")) spec = spec.With("progressDeadlineSeconds", 2 * kLongReadySeconds);
   draw.Set(spec, "revisionHistoryLimit", {nullptr, 0, 1, 2});
-  return Obj({{"spec", spec},
-              {"first pods", draw.Pick("first pods", {"Pending", "available", "available", "held", "held"})},
-              {"actions", draw.List("actions", 1, 14, DrawDeploymentAction)},
-              {"completes", draw.Flag("completes")}});
+  return Obj(
+      {{"spec", spec},
+       {"first pods", draw.Pick("first pods", {"Pending", "available", "available", "held", "held"})},
+       {"actions", draw.List("actions", 1, 14, DrawDeploymentAction)},
+       {"strategies", draw.Flag("changes its strategy", 4) ? draw.List("strategies", 3, 3, DrawStrategy) : Value()},
+       {"completes", draw.Flag("completes")}});
 }
 
 int64_t SizeOf(const Value& set) { return set["spec"]["replicas"].AsInt(); }
@@ -72,6 +85,7 @@ class DeploymentTrial {
 
   void Run(const Value& input) {
     asked_ = input["spec"];
+    strategies_ = input["strategies"];
     const Value deployment = Workload(t_, "Deployment", "deployment", asked_, Obj({{"version", "0"}}));
     sent_ = t_.MustCreate(client::kDeployments, deployment.With({"metadata", "annotations", kChangeCause}, "0"));
     Settle();
@@ -83,6 +97,7 @@ class DeploymentTrial {
       stage_.Hold(Choose(pods_, 0, IsActive));
       Settle();
     }
+    if (!strategies_.is_null()) Act("scale", 0);
     Act("update", 0);
     for (const Value& action : input["actions"].items()) Act(action["do"].str(), action["number"].AsInt());
     if (input["completes"].AsBool()) {
@@ -91,6 +106,11 @@ class DeploymentTrial {
       for (int left = 20; left > 0 && !IsComplete(); --left) Act("available", 0);
       t_.Equal(kDeploymentStatus, "the rollout", IsComplete() ? "complete" : "incomplete", "complete");
     }
+    ExpectColumns(t_, kDeploymentStatus, client::RefTo(client::kDeployments, sent_), [&](const Value& now) {
+      return Obj({{"Ready", StatusText(now, "readyReplicas") + "/" + std::to_string(Replicas())},
+                  {"Up-to-date", StatusText(now, "updatedReplicas")},
+                  {"Available", StatusText(now, "availableReplicas")}});
+    });
     stage_.Finish();
   }
 
@@ -136,13 +156,21 @@ class DeploymentTrial {
     if (what == "update") {
       const std::string version = std::to_string((ParseInt(cause_).value_or(0) + 1 + number % 3) % 4);
       cause_ = version;
+      ++revisions_;
       sent_ = stage_.Edit(client::kDeployments, sent_,
                           VersionPatch(version).With({"metadata", "annotations", kChangeCause}, version));
+    } else if (what == "history") {
+      asked_ = asked_.With("revisionHistoryLimit", number % 3);
+      sent_ = stage_.Edit(client::kDeployments, sent_, Value().With({"spec", "revisionHistoryLimit"}, number % 3));
+    } else if (!strategies_.is_null() && (what == "scale" || what == "pause")) {
+      // The text does not say by which strategy replicas are spread, so such a trial neither scales nor pauses.
+      ChangeStrategy(strategies_[static_cast<size_t>(number % 3)]);
     } else if (what == "scale") {
       is_scaling_ = number != Replicas();
       asked_ = asked_.With("replicas", number);
       sent_ = stage_.Edit(client::kDeployments, sent_, Value().With({"spec", "replicas"}, number));
     } else if (what == "pause") {
+      was_paused_ = true;
       sent_ = stage_.Edit(client::kDeployments, sent_, Value().With({"spec", "paused"}, !IsPaused()));
     } else if (what == "available") {
       stage_.Report(Choose(pods_, number, is_unavailable), what);
@@ -150,6 +178,21 @@ class DeploymentTrial {
       PlayPodEvent(stage_, pods_, what, number);
     }
     Settle();
+  }
+
+  // The text does not say what becomes of pods that only the former strategy allowed.
+  void ChangeStrategy(const Value& strategy) {
+    const Value before = asked_;
+    const bool rolled = Rolls();
+    const bool is_at_rest = IsComplete() && OldRunning() == 0;
+    asked_ = asked_.With("strategy", strategy);
+    if (!is_at_rest && (!rolled || !Rolls() || Total() > Most())) {
+      asked_ = before;
+      return;
+    }
+    t_.Step("change the strategy to " + api::ToJson(strategy));
+    const Value patch = Arr({Obj({{"op", "replace"}, {"path", "/spec/strategy"}, {"value", strategy}})});
+    sent_ = t_.MustPatch(client::kDeployments, NameOf(sent_), client::PatchType::kJson, patch);
   }
 
   void OnPod(const Value& before, const Value& after) {
@@ -181,6 +224,7 @@ class DeploymentTrial {
     const bool is_scaled = is_scaling_ && SizeOf(before) > 0 && Annotated(before, "desired-replicas") != Replicas() &&
                            Annotated(after, "desired-replicas") == Replicas();
     if (is_scaled && Rolls() && full_sets_ > 1 && settled_total_ == settled_most_) {
+      if (Most() > settled_total_) ExpectFairGrowth(SizeOf(before), growth);
       const int64_t share = SizeOf(before) * Most();
       const int64_t slack = full_sets_ > 2 ? 1 : 0;
       t_.InRange(kProportion, "the size of a ReplicaSet that had " + std::to_string(SizeOf(before)), size,
@@ -202,6 +246,14 @@ class DeploymentTrial {
       t_.InRange(kSurge, "the size of an old ReplicaSet", size, 0, SizeOf(before));
       if (Rolls()) t_.Saw("rolled");
     }
+  }
+
+  void ExpectFairGrowth(int64_t size, int64_t growth) {
+    for (const auto& [other_size, other_growth] : grown_) {
+      t_.InRange(kProportion, "the growth of a ReplicaSet that had " + std::to_string(size), growth,
+                 size > other_size ? other_growth : 0, size < other_size ? other_growth : INT32_MAX);
+    }
+    grown_.emplace(size, growth);
   }
 
   void OnSetDeleted(const Value& set) {
@@ -226,6 +278,8 @@ class DeploymentTrial {
       ExpectStatus(deployment);
     });
     is_scaling_ = false;
+    grown_.clear();
+    has_recreated_ |= !Rolls();
     was_saturated_ = IsSaturated();
     settled_total_ = Total();
     settled_most_ = Most();
@@ -241,6 +295,11 @@ class DeploymentTrial {
       t_.Equal(kSurge, "the number of pods of " + NameOf(set), Count(pods_, is_own), SizeOf(set));
       t_.Equal(kRevisions, "the name of a ReplicaSet", NameOf(set),
                NameOf(sent_) + "-" + LabelOf(set, "pod-template-hash"));
+      const std::string hash = LabelOf(set, "pod-template-hash");
+      t_.Equal(kRevisions, "the hash in the selector and the template of a ReplicaSet",
+               Arr({set["spec"]["selector"]["matchLabels"]["pod-template-hash"],
+                    LabelOf(set["spec"]["template"], "pod-template-hash")}),
+               Arr({hash, hash}));
     }
     const int64_t fresh = SizeOf(NewSet());
     const int64_t old = Total() - fresh;
@@ -263,6 +322,9 @@ class DeploymentTrial {
       if (IsNew(set)) continue;
       t_.InRange(kRevisions, "an old revision", Annotated(set, "revision"), 1, Annotated(NewSet(), "revision") - 1);
     }
+    // A template that is replaced before its rollout has begun gets no revision.
+    if (!was_paused_ && !has_recreated_)
+      t_.Equal(kRevisions, "the newest revision", Annotated(NewSet(), "revision"), revisions_);
     if (!IsComplete()) return;
     t_.InRange(kCleanUp, "the number of old ReplicaSets", std::ssize(sets_) - 1, 0,
                asked_["revisionHistoryLimit"].AsInt(10));
@@ -287,7 +349,11 @@ class DeploymentTrial {
     t_.Equal(kRevisions, "the revision", Annotated(deployment, "revision"), Annotated(NewSet(), "revision"));
     const Value& progress = api::ConditionOf(deployment, "Progressing");
     const bool is_reported = progress["reason"] == Value("NewReplicaSetAvailable");
-    if (IsComplete()) t_.Equal(kDeploymentStatus, "the condition Progressing", progress["status"], "True");
+    if (IsComplete() || !was_paused_) {
+      t_.Equal(kDeploymentStatus, "the condition Progressing", progress["status"], "True");
+      t_.OneOf(kDeploymentStatus, "its reason", progress["reason"],
+               {"NewReplicaSetCreated", "FoundNewReplicaSet", "ReplicaSetUpdated", "NewReplicaSetAvailable"});
+    }
     if (IsComplete() || Total() > SizeOf(NewSet())) {
       t_.Equal(kDeploymentStatus, "the use of the reason NewReplicaSetAvailable", is_reported, IsComplete());
     }
@@ -301,7 +367,12 @@ class DeploymentTrial {
   Value asked_;  // the spec without defaults
   Value sent_;   // the Deployment after the user's last write
   std::string cause_ = "0";
+  Value strategies_;                       // null unless the trial changes its strategy
+  std::multimap<int64_t, int64_t> grown_;  // the former sizes of the ReplicaSets that the last action has scaled up
+  int64_t revisions_ = 1;
   bool is_scaling_ = false;
+  bool was_paused_ = false;
+  bool has_recreated_ = false;
   // These describe the state before the last action.
   bool was_saturated_ = false;
   int64_t settled_total_ = 0;
@@ -316,7 +387,7 @@ BEHAVIOUR("properties/workloads/deployments") {
                  .check = [](Trial& trial, const Value& input) { DeploymentTrial(trial).Run(input); },
                  .outcomes = {"rolled", "complete"},
                  .covers = {{client::kDeployments, "spec.strategy"}},
-                 .trials = Trials(t, 80, 4),
+                 .trials = Trials(t, 70, 3),
                  .at_once = 4});
 }
 

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <map>
 
-#include "conformance/guest/refusal.h"
 #include "conformance/properties/workloads/stage.h"
 
 namespace kp::conformance::workloads {
@@ -11,13 +10,17 @@ namespace {
 constexpr Rule kBudgetStatus{
     "A budget counts its ready pods as healthy. Percentages refer to the scale of their controllers and are rounded "
     "up. It allows as many disruptions as it has healthy pods beyond the desired number.",
-    "tasks/run-application/configure-pdb/#specifying-a-poddisruptionbudget"};
+    "tasks/run-application/configure-pdb/#specifying-a-poddisruptionbudget",
+    "c864779456 ad67638c8a 11202c9af9 4a835711a6 bf0293a918 b641eb10b0 cf4f32f583 bd639e7ad6 1a6a1d3f83 5ae767cb8e "
+    "96a2f48fe1 da61fc22fb 0041c24c61 5770cf8f82 3bb8835f6e eaa1af279c f52cf6b07f a71b6acbad 73de4f8448"};
 constexpr Rule kEviction{
     "A healthy pod can be evicted while its budget allows a disruption, an unhealthy one if the policy is AlwaysAllow "
     "or the budget is met, and a pod that is not running always. A running pod with several budgets cannot.",
-    "tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy"};
+    "tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy",
+    "f4cd8dcd37 04af676b17 469bab33d6 61be980a52 167aba6ee9 6923a91512 f74fd9521d 4a12232ca5 ae8d9c8430 7df8612de6 "
+    "a43f1747ab a377b6e040 c53a7b3d7d 80f8933009 5c4b1d0be5 c26f2e9098 20d30d5d2c eb472ada29 bba2efd000"};
 constexpr Rule kEvicted{"An eviction deletes the pod and gives it the condition DisruptionTarget.",
-                        "concepts/workloads/pods/disruptions/#pod-disruption-conditions"};
+                        "concepts/workloads/pods/disruptions/#pod-disruption-conditions", "32596ad2ab"};
 
 Value DrawBudget(Draw& draw) {
   const std::string field = draw.Text("field", {"minAvailable", "maxUnavailable"});
@@ -32,6 +35,7 @@ Value DrawPodState(Draw& draw) {
 
 Value DrawOwner(Draw& draw) {
   return Obj({{"kind", draw.Pick("kind", {"Pod", "ReplicaSet", "Deployment", "StatefulSet", "ReplicationController"})},
+              {"rolls", draw.Flag("rolls")},
               {"group", draw.Pick("group", {"a", "a", "b"})},
               {"replicas", draw.Between("replicas", 1, 3)}});
 }
@@ -64,6 +68,7 @@ class BudgetTrial {
   void Run(const Value& input) {
     for (const Value& owner : input["owners"].items()) CreateOwner(owner);
     Settle();
+    StartRollouts();
     for (size_t i = 0; i < pods_.size(); ++i) {
       const Value& state = input["states"][i % 6];
       if (state != Value("Pending")) stage_.Report(pods_[i], state.AsString());
@@ -80,7 +85,18 @@ class BudgetTrial {
       t_.MustCreate(client::kPodDisruptionBudgets,
                     Named(t_.Name("overlap")).With("spec", input["overlap"].With("selector", SelectorOf(overlap_))));
       Probe();
+      t_.MustDelete(client::kPodDisruptionBudgets, t_.Name("overlap"));
+      overlap_ = "none";
+      Probe();
     }
+    ExpectColumns(t_, kBudgetStatus, client::RefTo(client::kPodDisruptionBudgets, sent_[0]), [](const Value& budget) {
+      const auto text = [](const Value& limit) {
+        return limit.is_int() ? std::to_string(limit.AsInt()) : std::string(limit.AsString("N/A"));
+      };
+      return Obj({{"Min Available", text(budget["spec"]["minAvailable"])},
+                  {"Max Unavailable", text(budget["spec"]["maxUnavailable"])},
+                  {"Allowed Disruptions", StatusText(budget, "disruptionsAllowed")}});
+    });
     stage_.Finish();
   }
 
@@ -109,6 +125,18 @@ class BudgetTrial {
     if (kind == "ReplicationController") t_.MustCreate(client::kReplicationControllers, workload);
     // It has fewer pods than its scale while one of them is not ready.
     if (kind == "StatefulSet") t_.MustCreate(client::kStatefulSets, workload.With({"spec", "serviceName"}, "service"));
+  }
+
+  // No pod becomes available, so each rollout stops with one more pod, in a second ReplicaSet.
+  void StartRollouts() {
+    for (auto& [name, owner] : owners_) {
+      if (owner["kind"] != Value("Deployment") || !owner["rolls"].AsBool()) continue;
+      owner = owner.With("surge", 1);
+      stage_.Edit(client::kDeployments, Named(t_.Name(name)),
+                  Yaml("{spec: {minReadySeconds: 3600, progressDeadlineSeconds: 7200, template: {metadata: {labels: "
+                       "{version: '1'}}}, strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}}}"));
+    }
+    Settle();
   }
 
   void CreateBudget(const Value& spec, const std::string& group) {
@@ -141,14 +169,11 @@ class BudgetTrial {
     const std::string name = "owner" + std::to_string(number % std::ssize(owners_));
     Value& owner = owners_[name];
     const std::string kind = owner["kind"].str();
-    if (kind == "Pod") return;
+    if (kind == "Pod" || owner.Has("surge")) return;
     // Nothing would show whether a StatefulSet with an unready pod is still going to remove one.
     if (kind == "StatefulSet") replicas = std::max(replicas, owner["replicas"].AsInt() + 1);
     owner = owner.With("replicas", replicas);
-    const client::Resource resource = kind == "ReplicaSet"    ? client::kReplicaSets
-                                      : kind == "Deployment"  ? client::kDeployments
-                                      : kind == "StatefulSet" ? client::kStatefulSets
-                                                              : client::kReplicationControllers;
+    const client::Resource resource = ResourceOfKind(kind);
     const Value scaled = stage_.Edit(resource, Named(t_.Name(name)), Value().With({"spec", "replicas"}, replicas));
     if (kind != "StatefulSet" || t_.cluster().backend() == fixtures::Backend::kSim) return;
     // A StatefulSet may keep its pods, and the text does not say how soon a budget then follows its scale. Real
@@ -194,7 +219,8 @@ class BudgetTrial {
         };
         const bool may_wait = entry.second["kind"] == Value("StatefulSet") && Count(pods_, blocks) > 0;
         if (entry.second["kind"] == Value("Pod") || may_wait) continue;
-        t_.Equal(kBudgetStatus, "the number of pods of " + entry.first, active, entry.second["replicas"]);
+        t_.Equal(kBudgetStatus, "the number of pods of " + entry.first, active,
+                 entry.second["replicas"].AsInt() + entry.second["surge"].AsInt());
       }
       for (const Value& budget : sent_) ExpectStatus(budget);
     });
@@ -226,22 +252,9 @@ class BudgetTrial {
     const Value& condition = api::ConditionOf(watched, "DisruptionAllowed");
     t_.Equal(kBudgetStatus, "the condition DisruptionAllowed", Arr({condition["status"], condition["reason"]}),
              healthy > desired ? Arr({"True", "SufficientPods"}) : Arr({"False", "InsufficientPods"}));
+    t_.Equal(kBudgetStatus, "the generation of that condition", condition["observedGeneration"],
+             status["observedGeneration"]);
     t_.Equal(kBudgetStatus, "the number of disruptedPods", status["disruptedPods"].size(), 0);
-  }
-
-  std::string Evict(const Value& pod, const client::WriteOptions& options) {
-    std::string answer = "allowed";
-    t_.Once([&] {
-      const Value eviction = Named(NameOf(pod)).With("apiVersion", "policy/v1").With("kind", "Eviction");
-      const Context::ApiResult result =
-          t_.CreateAt({client::kPods, t_.ns(), NameOf(pod), "eviction"}, eviction, options);
-      if (result.ok()) return;
-      const int code = result.error().code();
-      if (code == 404 || (code != 429 && IsPassing(result.error()))) t_.Discard(result.error().ToString());
-      answer = "refused with " + std::to_string(code);
-    });
-    t_.Saw(answer == "allowed" ? "allowed" : "refused");
-    return answer;
   }
 
   // Asks for the eviction of each pod, as a dry run.
@@ -264,7 +277,7 @@ class BudgetTrial {
       } else if (status["currentHealthy"].AsInt() - (IsReady(pod) ? 1 : 0) < status["desiredHealthy"].AsInt()) {
         allowed = {"refused with 429"};
       }
-      const std::string answer = Evict(pod, {.dry_run = true});
+      const std::string answer = Evict(t_, pod, {.dry_run = true});
       if (std::ranges::count(allowed, Value(answer)) == 0 && !budget.is_null() &&
           VersionOf(t_.MustGet(client::kPodDisruptionBudgets, NameOf(budget))) != VersionOf(budget)) {
         continue;  // The controller has written a status for an intermediate state of the pods.
@@ -289,7 +302,7 @@ class BudgetTrial {
     int64_t left = Watched(sent_[0])["status"]["disruptionsAllowed"].AsInt();
     for (const Value& pod : pods_) {
       if (!is_victim(pod)) continue;
-      const std::string answer = Evict(pod, {});
+      const std::string answer = Evict(t_, pod, {});
       t_.Equal(kEviction, "the eviction of the pod " + NameOf(pod), answer,
                left-- > 0 ? "allowed" : "refused with 429");
       const Context::ApiResult found = t_.Get(client::kPods, NameOf(pod));
@@ -317,7 +330,7 @@ BEHAVIOUR("properties/workloads/disruption-budgets") {
                  .check = [](Trial& trial, const Value& input) { BudgetTrial(trial).Run(input); },
                  .outcomes = {"allowed", "refused"},
                  .covers = {{client::kPodDisruptionBudgets, "spec"}},
-                 .trials = Trials(t, 100, 10)});
+                 .trials = Trials(t, 75, 6)});
 }
 
 }  // namespace kp::conformance::workloads

@@ -6,8 +6,8 @@ namespace kp::conformance::workloads {
 namespace {
 
 Value DrawFailureRule(Draw& draw, bool has_index_limit) {
-  std::vector<Value> actions = {"Ignore", "Ignore", "FailJob", "Count"};
-  if (has_index_limit) actions.insert(actions.end(), 2, "FailIndex");
+  std::vector<Value> actions = {"Ignore", "Ignore", "Ignore", "FailJob", "FailJob", "Count"};
+  if (has_index_limit) actions.insert(actions.end(), 3, "FailIndex");
   const Value rule = Obj({{"action", draw.Pick("action", actions)}});
   if (draw.Flag("on conditions", 3)) {
     return rule.With("onPodConditions", draw.List("onPodConditions", 1, 2, [](Draw& inner) {
@@ -26,7 +26,7 @@ Value DrawSuccessRule(Draw& draw, int64_t completions) {
   if (draw.Flag("only a count", 3)) return Obj({{"succeededCount", draw.Between("count", 1, completions)}});
   Value rule = Value::EmptyObject();
   Indexes indexes;
-  const Value drawn = draw.Subset("succeededIndexes", {0, 1, 2, 3}, 1);
+  const Value drawn = draw.Subset("succeededIndexes", {0, 1, 2, 3, 10}, 1);
   for (const Value& index : drawn.items()) indexes.insert(index.AsInt() % completions);
   rule = rule.With("succeededIndexes", TextOfIndexes(indexes));
   if (!draw.Flag("with a count")) return rule;
@@ -37,7 +37,7 @@ Value DrawJobSpec(Draw& draw, bool restarts) {
   Value spec = Value::EmptyObject();
   const bool is_indexed = draw.Pick("indexed", {false, true, true}).AsBool();
   if (is_indexed) {
-    const int64_t completions = draw.Pick("indexes", {1, 2, 3, 3, 4, 4}).AsInt();
+    const int64_t completions = draw.Pick("indexes", {1, 2, 3, 3, 3, 4, 4, 4, 7, 12}).AsInt();
     spec = Obj({{"completionMode", "Indexed"}, {"completions", completions}});
     draw.Set(spec, "parallelism", {nullptr, 2, 3, completions, completions});
     if (!restarts) draw.Set(spec, "backoffLimitPerIndex", {nullptr, nullptr, 0, 0, 1});
@@ -49,7 +49,7 @@ Value DrawJobSpec(Draw& draw, bool restarts) {
     draw.Set(spec, "completions", {nullptr, nullptr, nullptr, 1, 2, 3, 3, 4, 0});
     draw.Set(spec, "parallelism", {nullptr, 1, 2, 2, 3, 3, 0});
   }
-  draw.Set(spec, "backoffLimit", {nullptr, nullptr, 0, 1, 2});
+  draw.Set(spec, "backoffLimit", {nullptr, nullptr, 0, 0, 1, 1, 2});
   draw.Set(spec, "suspend", {nullptr, nullptr, nullptr, nullptr, false, true});
   draw.Set(spec, "managedBy", {nullptr, nullptr, "kubernetes.io/job-controller"});
   if (restarts || !draw.Flag("podFailurePolicy")) {
@@ -63,10 +63,11 @@ Value DrawJobSpec(Draw& draw, bool restarts) {
 
 // `frequent` makes up a third of the actions.
 Value DrawJobAction(Draw& draw, const Value& frequent) {
-  Value action =
-      Obj({{"do", draw.Pick("do", {"succeed", "succeed", "succeed", "fail", "fail", "start", "delete", "delete",
-                                   "suspend", "scale", frequent, frequent, frequent, frequent, frequent})},
-           {"number", draw.Between("number", 0, 3)}});
+  Value action = Obj(
+      {{"do", draw.Pick("do", {"succeed", "succeed", "succeed", "fail", "fail", "start", "delete", "delete", "suspend",
+                               "scale", "limit", frequent, frequent, frequent, frequent, frequent, frequent})},
+       {"number", draw.Between("number", 0, 3)},
+       {"place", draw.Between("place", 0, 11)}});
   if (action["do"] != Value("fail")) return action;
   draw.Set(action, "DisruptionTarget", {nullptr, "True"});
   draw.Set(action, "example.com/Broken", {nullptr, "True", "False"});
@@ -78,9 +79,15 @@ Value DrawJobAction(Draw& draw, const Value& frequent) {
 
 Value DrawJob(Draw& draw) {
   const bool restarts = draw.Flag("OnFailure", 6);
-  const Value frequent = draw.Pick("frequent", {"succeed", "fail", "fail", "scale"});
+  const Value spec = DrawJobSpec(draw, restarts);
+  // The actions suit the spec, so that its policies and limits come into play.
+  std::vector<Value> frequents = {"succeed", "fail", "scale"};
+  if (restarts || spec.Has("podFailurePolicy") || spec.Has("backoffLimitPerIndex"))
+    frequents.insert(frequents.end(), 4, "fail");
+  if (spec.Has("successPolicy")) frequents.insert(frequents.end(), 2, "succeed");
+  const Value frequent = draw.Pick("frequent", frequents);
   return Obj({{"restartPolicy", restarts ? "OnFailure" : "Never"},
-              {"spec", DrawJobSpec(draw, restarts)},
+              {"spec", spec},
               {"holds", draw.Flag("holds")},
               {"actions", draw.List("actions", 2, 12, [&](Draw& inner) { return DrawJobAction(inner, frequent); })}});
 }

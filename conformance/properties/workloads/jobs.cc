@@ -3,7 +3,7 @@
 #include <map>
 
 #include "conformance/properties/workloads/job_inputs.h"
-#include "conformance/properties/workloads/stage.h"
+#include "conformance/properties/workloads/job_pods.h"
 #include "conformance/test_image.h"
 #include "reference/base/strings.h"
 
@@ -13,10 +13,13 @@ namespace {
 constexpr Rule kJobPods{
     "A Job runs as many pods as its parallelism and its remaining work allow, and none while it is suspended or after "
     "its result is decided. With the replacement policy Failed, a terminating pod keeps its place.",
-    "concepts/workloads/controllers/job/#controlling-parallelism"};
+    "concepts/workloads/controllers/job/#controlling-parallelism",
+    "686b19f568 d1c6b655a8 f20fbf164c 944289e7b6 8cc75f10d2 e08fcabc38 cfefda5bd7 e45c75f5af 96cfb1a94d 5d1fdacc28 "
+    "21afbcb123 ca9e45e4e1 1a8e8cb993 4819662925 418caa851f 72eb1bb241 3b42334146 16984e64d2 0414c46073 33db3f4cf1 "
+    "c4bc1bca46 8ac8e7e665 649bf087a5"};
 constexpr Rule kJobIndexes{
     "Each unfinished index has at most one pod, whose name, hostname, label, annotation and environment show it.",
-    "concepts/workloads/controllers/job/#completion-mode"};
+    "concepts/workloads/controllers/job/#completion-mode", "bfa5ff38d3 dbf4ba0054 ba0a0cc500 efd868a75e 3e74b4ecce"};
 constexpr Rule kJobRetries{"An annotation of each pod has the number of failures that have counted for its index.",
                            "reference/kubernetes-api/workload-resources/job-v1/#JobSpec"};
 constexpr Rule kJobWithoutMaximum{"A Job without maxFailedIndexes runs all indexes, and then becomes Complete.",
@@ -24,44 +27,26 @@ constexpr Rule kJobWithoutMaximum{"A Job without maxFailedIndexes runs all index
 constexpr Rule kJobResult{
     "A Job is decided by its completions, back-off limits, failure policy and success policy, and failure takes "
     "precedence. It ends when its pods have terminated.",
-    "concepts/workloads/controllers/job/#terminal-job-conditions"};
+    "concepts/workloads/controllers/job/#terminal-job-conditions",
+    "1e06d6ce49 2aef074727 2ddcdf02ae 04b68d64bb e9eee63168 460e2034ce 0ab3f4f904 67dc2da6d6 dee23a04b3 6f2f67253d "
+    "19121fdeaf c1aecf2822 b289e4faf0 2a1f7cd5b9 c540407ef0 707b352fb0 f503a313a8 7c21aecea2 22b63177fb 354b07590d "
+    "1c705a5863 06dfab599e 89c16e2f72 6223bc6336 e557cace98 1f8431c727 6312366561 e594f8eb00 ca0d1431f2 4a7642cbb6 "
+    "386d4ab62e 308c0c9d0f a96eed0754 59e1014347 098377cdb2 c581f971b9 4ad94cfe8e 7a21a77869 6838ff052e 5ef97e9384 "
+    "540326facb b5ddfe2070 864a91645e 601c1bf0f3 b47375c8cb f9ece19a24 2b9d2732b9 ecf2656b73 6f8135290b d32ab0370f "
+    "714bd2b7cf 05a20483f1 7e74f7a2d3 a110b4e79b e80c8281df 32d90bf24e 2415b70aff"};
 constexpr Rule kJobStatus{"The status counts the pods and lists the indexes. A result is never withdrawn.",
-                          "reference/kubernetes-api/workload-resources/job-v1/#JobStatus"};
+                          "reference/kubernetes-api/workload-resources/job-v1/#JobStatus",
+                          "fc3d7f9bc2 a6b53426fb 8bd2db8e1d 292bd042f1 c7d2d2b01c 4664c3ce90 69b2aa3eb2 e0072bc3c0 "
+                          "2040206e3a 2ac4cdead7 b996232b9a 244ac1fba9 dba00bffdc 72790a6a7e"};
 constexpr Rule kJobTracking{
     "A Job creates its pods with its tracking finalizer, and removes that when it has counted them. The finalizers of "
     "others stay.",
-    "concepts/workloads/controllers/job/#job-tracking-with-finalizers"};
+    "concepts/workloads/controllers/job/#job-tracking-with-finalizers", "7c7ea35e2b 585ec3f54f"};
 constexpr Rule kJobLabels{"The pods of a Job have labels with its name and its UID, and it is their controller.",
-                          "concepts/workloads/controllers/job/#job-labels"};
+                          "concepts/workloads/controllers/job/#job-labels", "03067dc367"};
 constexpr char kJobFinalizer[] = "batch.kubernetes.io/job-tracking";
 constexpr std::string_view kIndexKey = "batch.kubernetes.io/job-completion-index";
 constexpr const char* kResultConditions[] = {"FailureTarget", "SuccessCriteriaMet", "Failed", "Complete"};
-
-Objects ContainerStatuses(const Value& pod) {
-  Objects all;
-  for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
-    for (const Value& status : pod["status"][list].items()) all.push_back(status);
-  }
-  return all;
-}
-
-// The action of the first rule of the failure policy that matches the pod.
-std::string ActionOnFailure(const Value& spec, const Value& pod) {
-  for (const Value& rule : spec["podFailurePolicy"]["rules"].items()) {
-    const Value& codes = rule["onExitCodes"];
-    for (const Value& status : codes.is_null() ? Objects() : ContainerStatuses(pod)) {
-      const Value& code = status["state"]["terminated"]["exitCode"];
-      if (code.AsInt() == 0 || (codes.Has("containerName") && codes["containerName"] != status["name"])) continue;
-      const bool is_listed = std::ranges::count(codes["values"].items(), code) > 0;
-      if (is_listed == (codes["operator"] == Value("In"))) return rule["action"].str();
-    }
-    for (const Value& pattern : rule["onPodConditions"].items()) {
-      if (HasCondition(pod, pattern["type"].AsString(), pattern["status"].AsString("True")))
-        return rule["action"].str();
-    }
-  }
-  return "Count";
-}
 
 int64_t IndexOf(const Value& pod) {
   return ParseInt(pod["metadata"]["annotations"][kIndexKey].AsString()).value_or(-1);
@@ -126,26 +111,14 @@ class JobTrial {
     return std::min(parallelism, spec_["completions"].AsInt() - Succeeded() - std::ssize(failed_indexes_));
   }
 
-  // Containers have ended long ago, so that a back-off which begins at their end has passed.
-  Value Ended(const Value& codes, const Value& restarts = 0) {
-    const std::string time = FormatRfc3339(t_.cluster().env().Wall() - 1h);
-    Value status;
-    for (const api::Member& code : codes.members()) {
-      const char* list = code.key.text() == "init" ? "initContainerStatuses" : "containerStatuses";
-      const Value state = Obj({{"terminated", Obj({{"exitCode", code.value}, {"finishedAt", time}})}});
-      status = status.With(
-          list, status[list].Append(Obj({{"name", code.key.text()}, {"state", state}, {"restartCount", restarts}})));
-    }
-    return status;
-  }
-
   void Act(const Value& action) {
     const std::string what = action["do"].str();
     const int64_t number = action["number"].AsInt();
     const bool takes_stopping = number % 2 == 1 && Count(pods_, IsStopping) > 0;
-    const Value pod =
-        Choose(pods_, number, [&](const Value& each) { return takes_stopping ? IsStopping(each) : !IsFinished(each); });
+    const Value pod = Choose(pods_, action["place"],
+                             [&](const Value& each) { return takes_stopping ? IsStopping(each) : !IsFinished(each); });
     if (what == "scale") return Scale(number);
+    if (what == "limit") return LowerLimit();
     if (what == "suspend" || (pod.is_null() && spec_["suspend"].AsBool())) {
       if (known_failures_.contains("batch/job/rests-while-suspended") && has_run_) return;
       spec_ = spec_.With("suspend", !spec_["suspend"].AsBool());
@@ -153,24 +126,32 @@ class JobTrial {
     } else if (what == "start") {
       stage_.Report(pod, IsReady(pod) ? "unready" : "ready");
     } else if (what == "succeed") {
-      stage_.Report(pod, "Succeeded", Ended(Yaml("{c: 0, d: 0}")));
+      stage_.Report(pod, "Succeeded", Ended(t_, Yaml("{c: 0, d: 0}")));
     } else if (pod.is_null() || ++setbacks_ > 4) {
       return;  // Each failure doubles the back-off.
     } else if (what == "delete") {
       if (IsTerminating(pod)) return stage_.Report(pod, "Failed");
       const bool stays_ready = number % 2 == 0 && !waits_ && !RestartsInPlace();
-      stage_.Report(pod, stays_ready ? "ready" : "unready", stays_ready ? Ended(Yaml("{c: 0, d: 0}")) : Value());
+      stage_.Report(pod, stays_ready ? "ready" : "unready", stays_ready ? Ended(t_, Yaml("{c: 0, d: 0}")) : Value());
       stage_.Delete(pod);
     } else if (RestartsInPlace()) {
-      stage_.Report(pod, "unready", Ended(action["codes"], 1 + number / 3));
+      const bool is_initializing = action["codes"].Has("init") && pod["status"]["phase"] == Value("Pending");
+      stage_.Report(pod, is_initializing ? "Pending" : "unready", Ended(t_, action["codes"], 1 + number / 3));
     } else {
-      Value status = Ended(action["codes"]);
+      Value status = Ended(t_, action["codes"]);
       for (const char* type : {"DisruptionTarget", "example.com/Broken"}) {
         const Value condition = Obj({{"type", type}, {"status", action[type]}});
         if (action.Has(type)) status = status.With("conditions", status["conditions"].Append(condition));
       }
       stage_.Report(pod, "Failed", status);
     }
+  }
+
+  // Only a limit that ends the Job shows that the controller has seen it.
+  void LowerLimit() {
+    if (failed_ == 0 || HasIndexLimit() || spec_["suspend"].AsBool()) return;
+    spec_ = spec_.With("backoffLimit", failed_ - 1);
+    stage_.Edit(client::kJobs, job_, Value().With({"spec", "backoffLimit"}, failed_ - 1));
   }
 
   void Scale(int64_t number) {
@@ -230,6 +211,10 @@ class JobTrial {
       t_.Equal(kJobTracking, "the finalizer " + finalizer.str() + " of " + NameOf(before),
                ListsFinalizer(after, finalizer) ? "present" : "gone", "present");
     }
+    // The collector of a user's cluster may delete finished pods.
+    if (IsFinished(before) && !stage_.IsDeletedByUser(before) && !was_resized_ && !IsRemote(t_) && !t_.UnderFaults()) {
+      t_.Equal(kJobResult, "the deletion of the finished pod " + NameOf(before), IsDeletion(before, after), false);
+    }
     if (is_reported_) return;
     const bool is_deleted = IsDeletion(before, after) && !IsFinished(before);
     if (is_deleted && !stage_.IsDeletedByUser(before)) {
@@ -286,9 +271,7 @@ class JobTrial {
     t_.Equal(kJobIndexes, "the beginning of a pod's name", NameOf(pod).substr(0, host.size() + 1), host + "-");
     t_.Equal(kJobIndexes, "the index in the label", LabelOf(pod, kIndexKey), std::to_string(index));
     for (const char* name : {"c", "d", "init"}) {
-      const auto is_index = [](const Value& each) { return each["name"] == Value("JOB_COMPLETION_INDEX"); };
-      const bool has_index = std::ranges::any_of(ContainerOf(pod, name)["env"].items(), is_index);
-      t_.Equal(kJobIndexes, "JOB_COMPLETION_INDEX in a container", has_index ? "set" : "missing", "set");
+      t_.Equal(kJobIndexes, "JOB_COMPLETION_INDEX", IndexInEnvironment(pod, name), std::to_string(index));
     }
     if (!HasIndexLimit()) return;
     const Value& count = pod["metadata"]["annotations"]["batch.kubernetes.io/job-index-failure-count"];
@@ -307,6 +290,11 @@ class JobTrial {
     for (const char* count : {"failed", "succeeded"}) {
       const int64_t least = was_resized_ && count[0] == 's' ? 0 : before["status"][count].AsInt();
       t_.InRange(kJobStatus, std::string("status.") + count, status[count].AsInt(), least, INT32_MAX);
+      if (IsIndexed() && count[0] == 's') continue;
+      t_.InRange(kJobTracking,
+                 std::string("the increase of status.") + count + ", for pods that were listed as uncounted,",
+                 status[count].AsInt() - before["status"][count].AsInt(), 0,
+                 std::ssize(before["status"]["uncountedTerminatedPods"][count]));
     }
     std::vector<std::string> results;
     for (const char* type : kResultConditions) {
@@ -319,7 +307,10 @@ class JobTrial {
         {"", "FailureTarget", "SuccessCriteriaMet", "FailureTarget and Failed", "SuccessCriteriaMet and Complete"});
     t_.Equal(kJobStatus, "the presence of a completionTime", status.Has("completionTime"),
              HasCondition(after, "Complete", "True"));
-    if (results.size() == 2) t_.Equal(kJobStatus, "status.active of a finished Job", status["active"].AsInt(), 0);
+    if (results.size() < 2) return;
+    t_.Equal(kJobStatus, "status.active of a finished Job", status["active"].AsInt(), 0);
+    t_.Equal(kJobResult, "the terminal message", ConditionOf(after, results[1])["message"],
+             ConditionOf(after, results[0])["message"]);
   }
 
   void Settle() {
@@ -381,10 +372,12 @@ class JobTrial {
     }
     const Value& uncounted = status["uncountedTerminatedPods"];
     t_.Equal(kJobStatus, "the number of uncounted pods", uncounted["failed"].size() + uncounted["succeeded"].size(), 0);
-    const auto is_kept = [](const Value& pod) {
-      return pod["status"]["phase"] == Value("Succeeded") && ListsFinalizer(pod, kJobFinalizer);
+    // A failed pod holds the failure count of its index until it is replaced.
+    const auto is_kept = [&](const Value& pod) {
+      return IsFinished(pod) && (pod["status"]["phase"] == Value("Succeeded") || !HasIndexLimit()) &&
+             ListsFinalizer(pod, kJobFinalizer);
     };
-    t_.Equal(kJobTracking, "the number of succeeded pods with the tracking finalizer", Count(pods_, is_kept), 0);
+    t_.Equal(kJobTracking, "the number of finished pods with the tracking finalizer", Count(pods_, is_kept), 0);
   }
 
   Trial& t_;
@@ -423,7 +416,7 @@ BEHAVIOUR("properties/workloads/jobs") {
                  .check = [&](Trial& trial, const Value& input) { JobTrial(trial, known_failures).Run(input); },
                  .outcomes = {"pod created", "decided"},
                  .covers = {{client::kJobs, "spec.podFailurePolicy"}, {client::kJobs, "spec.successPolicy"}},
-                 .trials = Trials(t, 200, 10)});
+                 .trials = Trials(t, 240, 8)});
 }
 
 }  // namespace kp::conformance::workloads

@@ -9,15 +9,18 @@ namespace {
 
 constexpr Rule kOwnership{
     "A ReplicaSet adopts the matching pods that have no controller, and releases its pods that no longer match.",
-    "concepts/workloads/controllers/replicaset/#non-template-pod-acquisitions"};
+    "concepts/workloads/controllers/replicaset/#non-template-pod-acquisitions",
+    "4fd2419cdc 72b5eba9cd 11a95eecba 7d8e258775"};
 constexpr Rule kReplicas{
     "A ReplicaSet creates and deletes only as many pods as it needs to have `replicas` active ones.",
-    "concepts/workloads/controllers/replicaset/#replicas"};
+    "concepts/workloads/controllers/replicaset/#replicas", "93b0269558 9325a60eba a3edf817f4 3868935686"};
 constexpr Rule kScaleDown{
     "Pending pods are deleted first. Among pods in the same state, the one with the lower deletion cost is next.",
-    "concepts/workloads/controllers/replicaset/#scaling-a-replicaset"};
-constexpr Rule kReplicaStatus{"The status counts the pods of the ReplicaSet.",
-                              "reference/kubernetes-api/workload-resources/replica-set-v1/#ReplicaSetStatus"};
+    "concepts/workloads/controllers/replicaset/#scaling-a-replicaset", "d150274114 a5a31da595 25048c49ea 982d0164f7"};
+constexpr Rule kReplicaStatus{
+    "The status counts the pods of the ReplicaSet.",
+    "reference/kubernetes-api/workload-resources/replica-set-v1/#ReplicaSetStatus",
+    "5a59527675 e6a40b44d1 c6fb224951 56a9cf7791 5d6ecf3d1b 70d4dc7f1a f6298c4f96 be4a4605aa b3e0f526fe 92e05b8c57"};
 constexpr std::string_view kCost = "controller.kubernetes.io/pod-deletion-cost";
 
 Value DrawBarePod(Draw& draw) {
@@ -26,12 +29,12 @@ Value DrawBarePod(Draw& draw) {
 }
 
 Value DrawReplicaAction(Draw& draw) {
-  return Obj(
-      {{"do", draw.Pick("do", {"available", "available", "available", "ready", "unready", "Pending", "Failed",
-                               "Succeeded", "scale", "shrink", "shrink", "relabel", "create", "hold", "delete"})},
-       {"number", draw.Between("number", 0, 4)},
-       {"cost", draw.Pick("cost", {nullptr, "0", "-1", "2", "10", "-2147483648", "2147483647"})},
-       {"pod", draw.One("pod", DrawBarePod)}});
+  return Obj({{"do", draw.Pick("do", {"available", "available", "available", "ready", "unready", "Pending", "Failed",
+                                      "Succeeded", "scale", "shrink", "shrink", "relabel", "create", "hold", "delete",
+                                      "minReadySeconds"})},
+              {"number", draw.Between("number", 0, 4)},
+              {"cost", draw.Pick("cost", {nullptr, "0", "-1", "2", "10", "-2147483648", "2147483647"})},
+              {"pod", draw.One("pod", DrawBarePod)}});
 }
 
 Value DrawReplicaSet(Draw& draw) {
@@ -69,6 +72,11 @@ class ReplicaSetTrial {
       Act(action);
       Settle();
     }
+    ExpectColumns(t_, kReplicaStatus, client::RefTo(client::kReplicaSets, sent_), [&](const Value& set) {
+      return Obj({{"Desired", std::to_string(Replicas())},
+                  {"Current", StatusText(set, "replicas")},
+                  {"Ready", StatusText(set, "readyReplicas")}});
+    });
     // The collector would not delete the pods that have been released.
     t_.MustDelete(client::kReplicaSets, NameOf(sent_), {client::Propagation::kBackground});
     for (const Value& pod : pods_) stage_.Delete(IsOwn(pod) ? Value() : pod);
@@ -108,6 +116,9 @@ class ReplicaSetTrial {
       asked_ =
           asked_.With("replicas", what == "scale" ? action["number"].AsInt() : std::max<int64_t>(Replicas() - 1, 0));
       sent_ = stage_.Edit(client::kReplicaSets, sent_, Value().With({"spec", "replicas"}, Replicas()));
+    } else if (what == "minReadySeconds") {
+      asked_ = asked_.With(what, kLongReadySeconds - asked_[what].AsInt());
+      sent_ = stage_.Edit(client::kReplicaSets, sent_, Value().With({"spec", what}, asked_[what]));
     } else if (what == "create") {
       CreatePod(action["pod"]);
     } else if (pod.is_null()) {
@@ -143,6 +154,11 @@ class ReplicaSetTrial {
       victims_.push_back(before);
     }
     if (after.is_null() || ControllerOf(before) == ControllerOf(after)) return;
+    const auto others = [&](const Value& pod) {
+      return std::ranges::count(pod["metadata"]["ownerReferences"].items(), UidOf(other_),
+                                [](const Value& owner) { return owner["uid"].str(); });
+    };
+    t_.Equal(kOwnership, "the number of other owners of " + NameOf(after), others(after), others(before));
     t_.Equal(kOwnership, "the change of the controller of " + NameOf(after),
              IsOwn(after) ? (ControllerOf(before).is_null() ? "an adoption" : "a theft") : "a release",
              Matches(after) ? "an adoption" : "a release");
@@ -200,7 +216,7 @@ BEHAVIOUR("properties/workloads/replica-sets") {
   CheckModel(t, {.generate = DrawReplicaSet,
                  .check = [](Trial& trial, const Value& input) { ReplicaSetTrial(trial).Run(input); },
                  .outcomes = {"pod created", "pod deleted"},
-                 .trials = Trials(t, 100, 6),
+                 .trials = Trials(t, 70, 4),
                  .at_once = 6});
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "conformance/behaviours/pods/reported_status.h"
+#include "conformance/guest/refusal.h"
 #include "conformance/known_deviations.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -110,7 +111,7 @@ void Stage::Report(const Value& pod, std::string_view state, Value status) {
                            {"status", state == "ready" || state == "available" ? "True" : "False"},
                            {"lastTransitionTime", FormatRfc3339(t_.cluster().env().Wall() - age)}});
   status = status.With("conditions", status["conditions"].Append(ready));
-  status = status.With("phase", state == "Succeeded" || state == "Failed" ? state : "Running");
+  status = status.With("phase", state == "Pending" || state == "Succeeded" || state == "Failed" ? state : "Running");
   PatchPod(NameOf(pod), Obj({{"metadata", Obj({{"resourceVersion", VersionOf(pod)}})}, {"status", status}}), "status");
 }
 
@@ -165,11 +166,73 @@ Value Workload(Trial& t, std::string_view kind, std::string_view stem, const Val
   return WithUnscheduledPods(WithLabels(Named(t.Name(stem)), own).With("spec", all));
 }
 
+client::Resource ResourceOfKind(std::string_view kind) {
+  if (kind == "Job") return client::kJobs;
+  if (kind == "Deployment") return client::kDeployments;
+  if (kind == "ReplicaSet") return client::kReplicaSets;
+  if (kind == "StatefulSet") return client::kStatefulSets;
+  if (kind == "ReplicationController") return client::kReplicationControllers;
+  if (kind == "ControllerRevision") return client::kControllerRevisions;
+  if (kind == "PodDisruptionBudget") return client::kPodDisruptionBudgets;
+  CHECK(kind == "Pod") << kind;
+  return client::kPods;
+}
+
 Value VersionPatch(const Value& version) {
   return Value().With({"spec", "template", "metadata", "labels", "version"}, version);
 }
 
+std::string StatusText(const Value& object, std::string_view count) {
+  return std::to_string(object["status"][count].AsInt());
+}
+
 std::string LabelOf(const Value& object, std::string_view key) { return object["metadata"]["labels"][key].str(); }
+
+std::string WrongField(const Value& actual, const Value& expected) {
+  for (const api::Member& member : expected.members()) {
+    const std::string inner = WrongField(actual[member.key.text()], member.value);
+    if (inner != "none") return "." + std::string(member.key.text()) + inner;
+  }
+  if (expected.is_array() && actual.size() != expected.size()) return "[]";
+  for (size_t i = 0; expected.is_array() && i < expected.size(); ++i) {
+    const std::string inner = WrongField(actual[i], expected[i]);
+    if (inner != "none") return "[" + std::to_string(i) + "]" + inner;
+  }
+  const bool is_omitted = actual.is_null() && (expected == Value(false) || expected == Value(0));
+  if (expected.is_null() || expected.is_object() || expected.is_array() || is_omitted) return "none";
+  return actual == expected ? "none" : "=" + api::ToJson(actual);
+}
+
+void ExpectColumns(Trial& t, const Rule& rule, const client::ObjectRef& ref,
+                   FunctionRef<Value(const Value&)> expected) {
+  const auto response =
+      t.Raw("GET", client::PathOf(ref) + "?includeObject=Object", "", "application/json;as=Table;v=v1;g=meta.k8s.io");
+  const Result<Value> table = api::ParseJson(response.ok() ? response->body : "");
+  if (!table.ok() || !table->Has("rows")) return;  // A fault has taken the answer.
+  const Value& row = (*table)["rows"][0];
+  Value cells;
+  for (size_t i = 0; i < row["cells"].size(); ++i) {
+    const Value& cell = row["cells"][i];
+    cells = cells.With((*table)["columnDefinitions"][i]["name"].AsString(),
+                       cell.is_string() ? cell.str() : api::ToJson(cell));
+  }
+  t.Equal(rule, "the wrong column of " + ref.name, WrongField(cells, expected(row["object"])), "none");
+}
+
+std::string Evict(Trial& t, const Value& pod, const client::WriteOptions& options, const Value& delete_options) {
+  Value eviction = Named(NameOf(pod)).With("apiVersion", "policy/v1").With("kind", "Eviction");
+  if (!delete_options.is_null()) eviction = eviction.With("deleteOptions", delete_options);
+  std::string answer = "allowed";
+  t.Once([&] {
+    const Context::ApiResult result = t.CreateAt({client::kPods, t.ns(), NameOf(pod), "eviction"}, eviction, options);
+    if (result.ok()) return;
+    const int code = result.error().code();
+    if (code == 404 || (code != 429 && IsPassing(result.error()))) t.Discard(result.error().ToString());
+    answer = "refused with " + std::to_string(code);
+  });
+  t.Saw(answer == "allowed" ? "allowed" : "refused");
+  return answer;
+}
 
 bool IsFinished(const Value& pod) {
   const std::string_view phase = pod["status"]["phase"].AsString();

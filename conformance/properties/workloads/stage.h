@@ -36,8 +36,8 @@ class Stage {
   // Passes on the changes until `expect` violates no rule, and the watches of pods and ReplicaSets have caught up.
   void Settle(FunctionRef<void()> expect);
 
-  // Reports a state: "unready", "ready", "available", "Succeeded" or "Failed". `status` has further fields. Nothing
-  // happens if the pod has changed in the meantime.
+  // Reports a state: "unready", "ready", "available", "Pending", "Succeeded" or "Failed". `status` has further
+  // fields. Nothing happens if the pod has changed in the meantime.
   void Report(const Value& pod, std::string_view state, Value status = {});
   // The API server removes an unscheduled pod at once. A pod that is held stays terminating until it is released.
   // The pod garbage collector may set its phase to Failed at any time, so models compute from what they watch.
@@ -79,9 +79,19 @@ class Stage {
 
 // A workload with these fields in its spec. It and its pods have the label trial=PREFIX, and the pods also `labels`.
 Value Workload(Trial& t, std::string_view kind, std::string_view stem, const Value& spec, const Value& labels = {});
+client::Resource ResourceOfKind(std::string_view kind);
 // A merge patch that sets the label `version` in the pod template.
 Value VersionPatch(const Value& version);
+std::string StatusText(const Value& object, std::string_view count);
 std::string LabelOf(const Value& object, std::string_view key);
+
+// The path of the first field that differs from `expected`, or "none". Further members of objects are ignored, as are
+// those that are null in `expected`. An absent field equals false and 0.
+std::string WrongField(const Value& actual, const Value& expected);
+// Compares the columns that kubectl shows for an object with those that `expected` computes from it, by their titles.
+void ExpectColumns(Trial& t, const Rule& rule, const client::ObjectRef& ref, FunctionRef<Value(const Value&)> expected);
+// Returns "allowed" or "refused with CODE", and records the outcome "allowed" or "refused".
+std::string Evict(Trial& t, const Value& pod, const client::WriteOptions& options, const Value& delete_options = {});
 
 bool IsFinished(const Value& pod);
 bool IsActive(const Value& pod);    // neither finished nor terminating

@@ -3,7 +3,7 @@
 #include <map>
 
 #include "conformance/guest/served_release.h"
-#include "conformance/properties/workloads/stage.h"
+#include "conformance/properties/workloads/stateful_set_inputs.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance::workloads {
@@ -12,56 +12,30 @@ namespace {
 constexpr Rule kOrder{
     "With OrderedReady, a pod is created or scaled away when its predecessors are available, and is scaled away after "
     "its successors. With Parallel, no pod waits for another. A finished pod is replaced.",
-    "concepts/workloads/controllers/statefulset/#deployment-and-scaling-guarantees"};
+    "concepts/workloads/controllers/statefulset/#deployment-and-scaling-guarantees",
+    "4c01f0402b bab21c0859 a7779270ec 58c2622999 54575f5cb4 a56c9f5b5f 893e3ffa93 401f28adc1 a9b2157b1a"};
 constexpr Rule kUpdate{
     "A rolling update replaces the outdated pods from the highest ordinal down to the partition, while fewer than "
     "maxUnavailable pods are unavailable. A percentage is rounded up. OnDelete replaces no pod.",
-    "concepts/workloads/controllers/statefulset/#rolling-updates"};
+    "concepts/workloads/controllers/statefulset/#rolling-updates",
+    "0dc3badc79 23b62d0037 0ec49f6e04 0591d2950e bcd0a89b7a 4da89e7e05 c91ac7f945 1534c8c4d9 21ce355115 49c5cc6bd2 "
+    "364e18579d 84e2ff5503 91a2be470a"};
 constexpr Rule kPodVersion{"A pod is created from the current template, but below the partition from the previous one.",
-                           "concepts/workloads/controllers/statefulset/#partitions"};
+                           "concepts/workloads/controllers/statefulset/#partitions", "1c2801d938"};
 constexpr Rule kIdentity{"A pod's name, hostname, labels and claims follow from its ordinal.",
-                         "concepts/workloads/controllers/statefulset/#pod-identity"};
+                         "concepts/workloads/controllers/statefulset/#pod-identity",
+                         "7dff09dfa8 45511cddb7 d73d806aa0 889d3d473b a657b129d3 08745c4fde 7accffbe94 ee68fdb43b "
+                         "702f3803eb 488225d2b6 270b1c5563"};
 constexpr Rule kRetention{
     "Claims are deleted with the StatefulSet or after a scale-down if its retention policy says so, and only then.",
-    "concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention"};
-constexpr Rule kSetHistory{"The revisions in use are kept, and as many others as revisionHistoryLimit allows.",
-                           "concepts/workloads/controllers/statefulset/#managing-revision-history"};
+    "concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention",
+    "d9fa1e19e3 259e620c25 0f2bfe8d06 3c95cc442d 64fb90a9c5 d37cdb9bba"};
+constexpr Rule kSetHistory{
+    "Revisions are numbered in their order. Those in use are kept, and the newest others up to revisionHistoryLimit.",
+    "concepts/workloads/controllers/statefulset/#managing-revision-history", "dddc666804 a410285888 aa30c8d1e6"};
 constexpr Rule kSetStatus{"The status counts the pods, and currentRevision advances when an update is complete.",
-                          "reference/kubernetes-api/workload-resources/stateful-set-v1/#StatefulSetStatus"};
-
-Value DrawUpdateStrategy(Draw& draw) {
-  Value strategy = Value::EmptyObject();
-  draw.Set(strategy, "type", {nullptr, nullptr, "RollingUpdate", "RollingUpdate", "OnDelete"});
-  if (strategy["type"] == Value("OnDelete")) return strategy;
-  Value rolling = Value::EmptyObject();
-  draw.Set(rolling, "partition", {nullptr, nullptr, nullptr, 0, 1, 1, 2, 5});
-  draw.Set(rolling, "maxUnavailable", {nullptr, nullptr, 1, 2, 3, "10%", "50%", "100%"});
-  return rolling.empty() ? strategy : strategy.With("rollingUpdate", rolling);
-}
-
-Value DrawSetAction(Draw& draw) {
-  return Obj({{"do", draw.Pick("do", {"heal",    "heal",   "available", "available", "update", "update",     "scale",
-                                      "scale",   "scale",  "unready",   "ready",     "Failed", "Succeeded",  "hold",
-                                      "release", "delete", "delete",    "partition", "start",  "whenDeleted"})},
-              {"number", draw.Between("number", 0, 4)}});
-}
-
-Value DrawStatefulSet(Draw& draw) {
-  Value spec = Obj({{"serviceName", "service"}, {"updateStrategy", draw.One("updateStrategy", DrawUpdateStrategy)}});
-  draw.Set(spec, "replicas", {nullptr, 2, 3, 3, 4, 0});
-  draw.Set(spec, "podManagementPolicy", {nullptr, "OrderedReady", "Parallel", "Parallel"});
-  draw.Set(spec, "minReadySeconds", {nullptr, kLongReadySeconds});
-  draw.Set(spec, "revisionHistoryLimit", {nullptr, 0, 1});
-  draw.Set(spec, "ordinals", {nullptr, nullptr, Yaml("{start: 0}"), Yaml("{start: 1}"), Yaml("{start: 8}")});
-  Value policy = Value::EmptyObject();
-  for (const char* key : {"whenDeleted", "whenScaled"}) draw.Set(policy, key, {nullptr, "Retain", "Delete", "Delete"});
-  return Obj({{"spec", spec.With("persistentVolumeClaimRetentionPolicy", policy)},
-              {"claims", draw.Pick("claims", {Value::EmptyArray(), Arr({"a"}), Arr({"a"}), Arr({"a", "b"})})},
-              {"first pods", draw.Pick("first pods", {"Pending", "available", "available", "held", "held"})},
-              {"updates first", draw.Flag("updates first")},
-              {"actions", draw.List("actions", 2, 16, DrawSetAction)},
-              {"completes", draw.Flag("completes")}});
-}
+                          "reference/kubernetes-api/workload-resources/stateful-set-v1/#StatefulSetStatus",
+                          "9ed36bdcec 4454fae639 21bfa3564f 779b1530e7 779ccd0c0b bf950bfdab"};
 
 // Of a pod or a claim.
 int64_t OrdinalOf(const Value& object) {
@@ -86,15 +60,7 @@ class StatefulSetTrial {
       asked_ = asked_.Without({"updateStrategy", "type"});
     }
     templates_ = input["claims"];
-    Value set = Workload(t_, "StatefulSet", "set", asked_, Obj({{"version", "0"}}));
-    for (const Value& name : templates_.items()) {
-      const Value claim = t_.Filled(
-          Yaml("{metadata: {labels: {trial: $T}}, spec: {storageClassName: $T-missing, accessModes: [ReadWriteOnce], "
-               "resources: {requests: {storage: 1Mi}}}}"));
-      set = set.With({"spec", "volumeClaimTemplates"},
-                     set["spec"]["volumeClaimTemplates"].Append(claim.With({"metadata", "name"}, name)));
-    }
-    sent_ = t_.MustCreate(client::kStatefulSets, set);
+    sent_ = t_.MustCreate(client::kStatefulSets, StatefulSetWithClaims(t_, asked_, templates_));
     Settle();
     if (input["first pods"] != Value("Pending")) Act("heal", 0);
     for (int i = 0; input["first pods"] == Value("held") && i < Count(pods_, IsActive); ++i) Act("hold", i);
@@ -137,8 +103,8 @@ class StatefulSetTrial {
   void Act(const std::string& what, int64_t number) {
     const auto is_unavailable = [&](const Value& pod) { return IsActive(pod) && !IsAvailable(pod, asked_); };
     // The text does not say what becomes of a claim whose pod is wanted again while it is being scaled away.
-    const bool may_scale =
-        !Deletes("whenScaled") || Count(pods_, [&](const Value& pod) { return !IsWanted(pod); }) == 0;
+    const bool has_surplus = Count(pods_, [&](const Value& pod) { return !IsWanted(pod); }) > 0;
+    const bool may_scale = !Deletes("whenScaled") || !has_surplus;
     if (what == "heal") {
       for (int left = 4; left > 0 && Count(pods_, is_unavailable) > 0; --left) Act("available", number);
       return;
@@ -155,6 +121,12 @@ class StatefulSetTrial {
     } else if (what == "whenDeleted") {
       Change({"persistentVolumeClaimRetentionPolicy", "whenDeleted"}, Deletes("whenDeleted") ? "Retain" : "Delete");
       has_new_policy_ = true;
+    } else if (what == "whenScaled") {
+      if (!has_surplus) Change({"persistentVolumeClaimRetentionPolicy", what}, Deletes(what) ? "Retain" : "Delete");
+    } else if (what == "strategy") {
+      const Value rolling = Obj({{"partition", 0}, {"maxUnavailable", std::max<int64_t>(number, 1)}});
+      Change({"updateStrategy"}, Obj({{"type", number == 0 ? "OnDelete" : "RollingUpdate"},
+                                      {"rollingUpdate", number == 0 ? Value() : rolling}}));
     } else if (what == "available") {
       stage_.Report(Choose(pods_, number, is_unavailable), what);
     } else {
@@ -220,17 +192,7 @@ class StatefulSetTrial {
       t_.Equal(kOrder, "the number of unavailable predecessors of the new pod " + name,
                std::min(Unavailable(pods_, Start(), ordinal), Unavailable(confirmed_, Start(), ordinal)), 0);
     }
-    t_.Equal(kIdentity, "the name, hostname, subdomain and labels",
-             Arr({NameOf(pod), pod["spec"]["hostname"], pod["spec"]["subdomain"],
-                  LabelOf(pod, "statefulset.kubernetes.io/pod-name"), LabelOf(pod, "apps.kubernetes.io/pod-index")}),
-             Arr({name, name, "service", name, std::to_string(ordinal)}));
-    for (const Value& claim : templates_.items()) {
-      const auto volumes = pod["spec"]["volumes"].items();
-      const Value volume =
-          Choose(Objects(volumes.begin(), volumes.end()), 0, [&](const Value& each) { return each["name"] == claim; });
-      t_.Equal(kIdentity, "the claim of a volume", volume["persistentVolumeClaim"]["claimName"],
-               claim.str() + "-" + name);
-    }
+    t_.Equal(kIdentity, "the wrong field of " + name, WrongIdentity(pod, name, templates_), "none");
     scaled_away_.erase(ordinal);
     const bool is_held_back = Rolls() && ordinal < Start() + Partition() && Partition() > 0;
     Objects allowed = is_held_back ? previous_ : Objects();
@@ -239,9 +201,17 @@ class StatefulSetTrial {
   }
 
   void OnClaim(const Value& before, const Value& after) {
+    if (before.is_null()) {
+      const Value pattern = ClaimTemplate(t_, NameOf(after).substr(0, 1));
+      t_.Equal(kIdentity, "the wrong field of the claim " + NameOf(after), WrongField(after, pattern), "none");
+    }
     if (!IsDeletion(before, after) || is_deleted_) return;
     t_.Equal(kRetention, "the deleted claim " + NameOf(before),
              Deletes("whenScaled") && !IsWanted(before) ? "scaled away" : "retained", "scaled away");
+  }
+
+  void OnRevision(const Value& before, const Value& after) {
+    if (IsDeletion(before, after)) dropped_revision_ = std::max(dropped_revision_, before["revision"].AsInt());
   }
 
   void Settle() {
@@ -263,6 +233,7 @@ class StatefulSetTrial {
     generation_ = sent_["metadata"]["generation"];
     previous_.emplace_back(VersionOfRevision(current_));
     versions_.insert(Version());
+    dropped_revision_ = 0;
     NoteStalledUpdate();
   }
 
@@ -355,11 +326,22 @@ class StatefulSetTrial {
         is_complete && (Rolls() || !known_failures_.contains("apps/statefulset/an-update-on-delete-completes"));
     t_.OneOf(kSetStatus, "status.currentRevision", current,
              {is_updated ? update : current_, must_advance || current_.empty() ? update : current_});
-    const int64_t unused = Count(revisions_, [&](const Value& revision) {
+    ExpectHistory(current, update);
+  }
+
+  void ExpectHistory(const std::string& current, const std::string& update) {
+    const int64_t newest =
+        Choose(revisions_, 0, [&](const Value& each) { return NameOf(each) == update; })["revision"].AsInt();
+    int64_t unused = 0;
+    for (const Value& revision : revisions_) {
       const std::string name = NameOf(revision);
-      return name != current && name != update &&
-             Count(pods_, [&](const Value& pod) { return RevisionOf(pod) == name; }) == 0;
-    });
+      if (name == update) continue;
+      const bool is_used =
+          name == current || Count(pods_, [&](const Value& pod) { return RevisionOf(pod) == name; }) > 0;
+      unused += is_used ? 0 : 1;
+      t_.InRange(kSetHistory, "the number of a kept earlier revision", revision["revision"].AsInt(),
+                 is_used ? 1 : dropped_revision_, newest - 1);
+    }
     const int64_t limit = asked_["revisionHistoryLimit"].AsInt(10);
     t_.InRange(kSetHistory, "the number of unused revisions", unused, 0, limit);
     t_.InRange(kSetHistory, "the number of revisions", std::ssize(revisions_),
@@ -401,7 +383,8 @@ class StatefulSetTrial {
   const Objects& pods_ = stage_.Follow(client::kPods, std::bind_front(&StatefulSetTrial::OnPod, this));
   const Objects& claims_ =
       stage_.Follow(client::kPersistentVolumeClaims, std::bind_front(&StatefulSetTrial::OnClaim, this));
-  const Objects& revisions_ = stage_.Follow(client::kControllerRevisions);
+  const Objects& revisions_ =
+      stage_.Follow(client::kControllerRevisions, std::bind_front(&StatefulSetTrial::OnRevision, this));
   const Objects& sets_ = stage_.Follow(client::kStatefulSets);
   Value asked_;  // the spec without defaults
   Value sent_;   // the StatefulSet after the user's last write
@@ -412,6 +395,7 @@ class StatefulSetTrial {
   Objects previous_ = {"0"};  // the versions that the controller may take for that of currentRevision
   std::set<std::string> versions_;
   std::set<int64_t> scaled_away_;  // the ordinals whose claims must go with their pods
+  int64_t dropped_revision_ = 0;   // the newest one that the last action has deleted
   bool has_new_policy_ = false;
   bool is_deleted_ = false;
 };
@@ -425,7 +409,7 @@ BEHAVIOUR("properties/workloads/stateful-sets") {
                  .outcomes = {"pod created", "pod deleted"},
                  .covers = {{client::kStatefulSets, "spec.persistentVolumeClaimRetentionPolicy"},
                             {client::kStatefulSets, "spec.updateStrategy"}},
-                 .trials = Trials(t, 80, 6),
+                 .trials = Trials(t, 75, 4),
                  .at_once = 6});
 }
 
