@@ -704,7 +704,7 @@
   with: continue;
 - name: deployment-may-stand-still
   breaks: neither surge nor unavailable pods are allowed, and that is taken
-  by: [apps/deployment/zero-surge-and-zero-unavailable-is-invalid]
+  by: [apps/deployment/zero-surge-and-zero-unavailable-is-invalid, properties/workloads/validation]
   in: reference/apiserver/kinds/apps/replicas.cc
   replace: if (AmountOf(unavailable.value()) == 0 && AmountOf(rolling["maxSurge"].value()) == 0)
   with: if (false)

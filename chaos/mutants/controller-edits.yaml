@@ -87,7 +87,7 @@
   replace: 'if (!SyncRevisions(false)) return;'
 - name: deployment-never-counts-collisions
   breaks: a hash collision blocks a Deployment
-  by: [apps/deployment/avoids-a-hash-collision]
+  by: [apps/deployment/avoids-a-hash-collision, properties/workloads/lifecycle]
   in: reference/controllers/deployment/rollout.cc
   replace: deployment_.CollisionCount() + 1
   with: deployment_.CollisionCount()

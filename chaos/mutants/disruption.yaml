@@ -84,7 +84,7 @@
   with: DecideDelete(backend_.ContextOf(call_), *call_->kind, options_, pod)
 - name: eviction-dry-run-uses-the-budget
   breaks: a dry run of an eviction is taken off the budget
-  by: [pods/eviction/dry-run-changes-nothing]
+  by: [pods/eviction/dry-run-changes-nothing, properties/workloads/evictions]
   in: reference/apiserver/endpoints/eviction.cc
   replace: '{.dry_run = call_->dry_run()}'
   with: '{}'

@@ -45,3 +45,37 @@
   when: it is scaled while pods are created, relabelled or deleted, or change their state or deletion cost
   then: it controls exactly the desired number of matching pods, deletes them in the documented order, and counts them
   runs_on: [sim, process, remote]
+
+- id: properties/workloads/validation
+  level: must
+  source:
+    - "https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/job-v1/"
+    - "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/"
+    - "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"
+    - "https://kubernetes.io/docs/tasks/run-application/configure-pdb/"
+  since: "1.33"
+  given: a workload or a PodDisruptionBudget with values on both sides of each documented limit
+  when: it is created, or its spec or status is updated
+  then: exactly the valid values are admitted, and the absent ones get their documented defaults
+  runs_on: [sim, process, remote]
+
+- id: properties/workloads/lifecycle
+  level: must
+  source:
+    - "https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/"
+    - "https://kubernetes.io/docs/concepts/workloads/controllers/job/"
+  since: "1.32"
+  given: a workload of any kind, and similar pods of other controllers and namespaces
+  when: it is scaled, edited, replaced and deleted while its pods are refused, copied or relabelled
+  then: it has the desired number of copies of its template, takes over its predecessor's pods, and leaves the others alone
+  runs_on: [sim, process, remote]
+
+- id: properties/workloads/evictions
+  level: must
+  source:
+    - "https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/"
+    - "https://kubernetes.io/docs/tasks/run-application/configure-pdb/"
+  given: a PodDisruptionBudget with any selector, and pods with any labels and controllers
+  when: the budget is edited, deleted and created again while pods are relabelled, deleted and evicted with any options
+  then: it protects exactly the pods that it selects now, and an eviction honours its options
+  runs_on: [sim, process, remote]

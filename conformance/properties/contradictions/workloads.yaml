@@ -125,3 +125,16 @@
     The Job gets SuccessCriteriaMet, but not Complete until it is resumed. The same goes for Failed. The suspension
     has removed the startTime, which the API server requires of a finished Job.
   proposal: Accept a finished Job without a startTime if it is suspended, or set one when such a Job finishes.
+
+- name: job-accepts-values-that-its-reference-forbids
+  model: properties/workloads/validation
+  target: "1.29-"
+  seen: "1.34.3, 1.37.3"
+  page: reference/kubernetes-api/workload-resources/job-v1/#JobSpec
+  documented: >-
+    activeDeadlineSeconds and succeededCount must be positive, succeededIndexes needs an element, and
+    backoffLimitPerIndex needs the restart policy Never.
+  observed: >-
+    The API server admits a Job with an activeDeadlineSeconds of 0, a succeededCount of 0, an empty succeededIndexes,
+    or a backoffLimitPerIndex together with the restart policy OnFailure.
+  proposal: Reject these values in new Jobs, or describe their meaning in the API reference.
