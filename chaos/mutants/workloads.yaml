@@ -140,7 +140,7 @@
   insert: return Duration(0);
 - name: job-has-no-deadline
   breaks: activeDeadlineSeconds has no effect
-  by: [batch/job/stops-at-its-deadline]
+  by: [batch/job/stops-at-its-deadline, properties/workloads/timers]
   in: reference/controllers/job/outcome.cc
   function: bool IsPastDeadline(
   insert: return false;

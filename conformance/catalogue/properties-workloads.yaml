@@ -79,3 +79,16 @@
   when: the budget is edited, deleted and created again while pods are relabelled, deleted and evicted with any options
   then: it protects exactly the pods that it selects now, and an eviction honours its options
   runs_on: [sim, process, remote]
+
+- id: properties/workloads/timers
+  level: must
+  source:
+    - "https://kubernetes.io/docs/concepts/workloads/controllers/job/"
+    - "https://kubernetes.io/docs/concepts/workloads/controllers/ttlafterfinished/"
+    - "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/"
+    - "https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/"
+  since: "1.32"
+  given: a workload with a back-off, a deadline, a time to live or minReadySeconds, or with pods of different ages
+  when: time passes while the limit is edited, the workload is paused, or its pods change their state
+  then: its controller acts within a few seconds of the documented time, and deletes the newest pods first
+  runs_on: [sim]

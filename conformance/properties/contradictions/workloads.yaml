@@ -138,3 +138,12 @@
     The API server admits a Job with an activeDeadlineSeconds of 0, a succeededCount of 0, an empty succeededIndexes,
     or a backoffLimitPerIndex together with the restart policy OnFailure.
   proposal: Reject these values in new Jobs, or describe their meaning in the API reference.
+
+- name: job-back-off-reaches-ten-minutes
+  model: properties/workloads/timers
+  target: "1.29-"
+  seen: "1.37.3"
+  page: concepts/workloads/controllers/job/#pod-backoff-failure-policy
+  documented: The delay before a failed pod is replaced doubles, and is capped at six minutes.
+  observed: After the seventh failure, the pod is replaced ten minutes after the end of its container.
+  proposal: Correct the cap in the text.
