@@ -27,7 +27,7 @@
   replace: 'if (ApiStatus status = CheckTypes(writer, configuration); !status.ok()) return status;'
 - name: apply-of-a-scale-has-no-owner
   breaks: who applies a scale does not own the replicas
-  by: [api/apply/of-a-scale-owns-the-replicas]
+  by: [api/apply/of-a-scale-owns-the-replicas, properties/api/apply-handover]
   in: reference/apiserver/endpoints/scale.cc
   replace: 'ManagersAfterScale(kind, held, scale->managers)'
   with: 'held'

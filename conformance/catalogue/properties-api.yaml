@@ -98,7 +98,7 @@
   level: must
   source: ["https://kubernetes.io/docs/concepts/overview/working-with-objects/field-selectors/"]
   since: "1.31"
-  given: pods, Events, Secrets or custom resources whose selectable fields change
+  given: objects of any kind that has selectable fields, whose values change
   when: they are listed and watched with any field selector
   then: lists and watches show exactly the objects that meet all requirements
   runs_on: [sim, process, remote]
@@ -126,4 +126,12 @@
   given: any built-in resource, or a CRD with any selectable fields
   when: the resource is listed with a field selector, or the CRD is created
   then: exactly the documented fields are accepted
+  runs_on: [sim, process, remote]
+
+- id: properties/api/apply-handover
+  level: must
+  source: ["https://kubernetes.io/docs/reference/using-api/server-side-apply/#transferring-ownership"]
+  given: a Deployment, or a custom resource with two versions and a changed topology
+  when: applies alternate with writes of the scale subresource and with client-side applies
+  then: conflicts, values, managers and the last-applied annotation follow the documented rules after each write
   runs_on: [sim, process, remote]

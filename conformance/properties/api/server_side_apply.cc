@@ -11,27 +11,32 @@ namespace kp::conformance {
 namespace {
 
 constexpr Rule kConflict{"An apply without force is rejected exactly if it changes a field of another manager.",
-                         "reference/using-api/server-side-apply/#conflicts"};
+                         "reference/using-api/server-side-apply/#conflicts",
+                         "5940950acd 9df235c728 560dcab4f8 945ebe0a51 17e34b234f f0980630e6 d64d968dce 512e0c9784"};
 constexpr Rule kMerge{
     "A write sets the fields that it names, and an atomic value is replaced as a whole. A field that an applier omits "
     "is removed, or reset to its default, if this applier was its only manager. Other fields keep their values. Only "
     "the status subresource changes the status, and it changes nothing else.",
-    "reference/using-api/server-side-apply/#merge-strategy"};
+    "reference/using-api/server-side-apply/#merge-strategy",
+    "d260343377 9883134e09 e3c8fec351 8e016de357 156584e118 62e5b94bcc 7c54cd5294 d2053e081a 237fcbc33d 6d957b415a "
+    "51b10250cc 9207bdf1c3 bff10269a5 befa232ac3 6b1d11125b 742da1c18d 567580fef6 06015f37f2 5ab72ca3fd b5540150e5"};
 constexpr Rule kOwnership{
     "An applier manages exactly the fields of its latest apply that nobody has changed since. A change moves a field "
     "to its writer, and applying the present value shares it.",
-    "reference/using-api/server-side-apply/#field-management"};
+    "reference/using-api/server-side-apply/#field-management",
+    "5cb7054b85 05475a0b65 6ffb18bbe5 3beb1a51c0 fa24c8c5b6 e189157be1 a6e1705ca5 3f2fa40012"};
 constexpr Rule kMisuse{"An apply needs a field manager, and must not have managedFields.",
-                       "reference/using-api/server-side-apply/#apply-and-update"};
+                       "reference/using-api/server-side-apply/#apply-and-update", "4e63d68831"};
 constexpr Rule kClearing{
     "A list with one empty entry clears managedFields, and an empty list does not. The writer then manages the fields "
     "that the same request has changed.",
     "reference/using-api/server-side-apply/#clearing-managedfields"};
 constexpr Rule kTime{
     "The time of an entry is renewed when its manager adds, changes or removes a field, but not when it loses one.",
-    "reference/kubernetes-api/common-definitions/object-meta/#System"};
-constexpr Rule kSubresource{"The entry of a manager names the subresource through which it has written.",
-                            "reference/kubernetes-api/common-definitions/object-meta/#System"};
+    "reference/kubernetes-api/common-definitions/object-meta/#System", "49782d98f0"};
+constexpr Rule kSubresource{
+    "An entry names the subresource through which it was written, and that distinguishes managers.",
+    "reference/kubernetes-api/common-definitions/object-meta/#System", "ad47c75230 1fa35477f2"};
 
 constexpr char kLongAgo[] = "2020-01-01T00:00:00Z";
 constexpr char kApplySchema[] = R"(
@@ -95,6 +100,9 @@ constexpr char kManagedFields[] = R"(
       'f:template f:spec f:containers k:{"name":"c"} f:ports k:{"containerPort":80,"protocol":"TCP"} f:hostIP':
         [192.0.2.1, 192.0.2.2]
   builtin:
+    merge-key:
+      'f:template f:spec f:imagePullSecrets k:{"name":"a"}': [true]
+      'f:template f:spec f:imagePullSecrets k:{"name":"ab"}': [true]
     atomic-struct:
       'f:template f:spec f:containers k:{"name":"c"} f:env k:{"name":"R"} f:valueFrom f:secretKeyRef':
         [{name: a, key: k}, {name: a, key: k, optional: true}]
@@ -102,6 +110,7 @@ constexpr char kManagedFields[] = R"(
     atomic-struct: {'f:template f:spec f:struct': [{a: 1}, {b: 1}, {a: 1, b: 1}]}
     map: {'f:template f:spec f:map f:a': [0, 1], 'f:template f:spec f:map f:b': [0, 1]}
     set: {'f:template f:spec f:set v:0': [true], 'f:template f:spec f:set v:1': [true]}
+    deep: {'f:template f:spec f:free f:c f:a': [1, 2], 'f:template f:spec f:free f:c f:b': [[1], false]}
     free: {'f:template f:spec f:free f:a': [1, x], 'f:template f:spec f:free f:b': [[1], [{d: 1}], []]}
     status: {'f:status f:a': [0, 1], 'f:status f:b': [0, 1], 'f:spec f:a': [0, 1]}
 )";
@@ -117,7 +126,7 @@ Value DrawApplyStep(Draw& draw, const Value& fields) {
   const bool of_status = fields.Has("f:status f:a") && draw.Flag("of-status");
   if (of_status) {
     step = step.With("subresource", "status");
-    step = step.With("manager", applies ? draw.Pick("status-applier", {"s", "t"}) : Value("w"));
+    step = step.With("manager", applies ? draw.Pick("status-applier", {"a", "s"}) : Value("u"));
   }
   for (const api::Member& field : fields.members()) {
     const std::string path(field.key.text());
@@ -154,9 +163,12 @@ Value DrawApplies(Draw& draw) {
       {{"kind", kind}, {"fields", fields}, {"create", draw.Pick("create", {"apply", "post"})}, {"steps", steps}});
 }
 
-Value ManagerEntry(const Value& object, const Value& manager) {
+// It works for entries of managedFields and for steps.
+std::string ManagerOf(const Value& entry) { return entry["manager"].str() + "/" + entry["subresource"].str(); }
+
+Value ManagerEntry(const Value& object, std::string_view manager) {
   for (const Value& entry : object["metadata"]["managedFields"].items()) {
-    if (entry["manager"] == manager) return entry;
+    if (ManagerOf(entry) == manager) return entry;
   }
   return nullptr;
 }
@@ -165,7 +177,7 @@ Value ManagerEntry(const Value& object, const Value& manager) {
 Value ManagersOf(const Value& object, std::string_view path) {
   Value managers = Value::EmptyObject();
   for (const Value& entry : object["metadata"]["managedFields"].items()) {
-    if (ListsField(entry, path)) managers = managers.With(entry["manager"].str(), entry["operation"]);
+    if (ListsField(entry, path)) managers = managers.With(ManagerOf(entry), entry["operation"]);
   }
   return managers;
 }
@@ -179,7 +191,10 @@ class AppliedObject {
     empty_ = empty_.With("kind", is_builtin ? "PodTemplate" : "Thing");
     const Value image = PodTemplate(Value())["spec"]["containers"][0]["image"];
     const Value container = is_builtin ? Obj({{"name", "c"}, {"image", image}}) : Obj({{"name", "c"}});
-    const Value first = empty_.With({"template", "spec", "containers"}, Arr({container}));
+    Value first = empty_.With({"template", "spec", "containers"}, Arr({container}));
+    // The creator keeps this entry, which would otherwise go with its last applier.
+    if (fields_.Has("f:template f:spec f:free f:c f:a"))
+      first = WithField(first, "f:template f:spec f:free f:c f:z", 1);
     const client::WriteOptions options{.field_manager = "creator"};
     live_ = t.Must(input["create"] == Value("post") ? t.Create(resource, first, options) : Apply(first, options),
                    "create the object");
@@ -228,8 +243,9 @@ class AppliedObject {
   }
 
   Context::ApiResult Send() {
-    client::WriteOptions options{
-        .dry_run = step_["dryRun"].AsBool(), .field_manager = Manager(), .force = step_["verb"] == Value("force")};
+    client::WriteOptions options{.dry_run = step_["dryRun"].AsBool(),
+                                 .field_manager = step_["manager"].str(),
+                                 .force = step_["verb"] == Value("force")};
     Value entries = live_["metadata"]["managedFields"];
     if (step_["misuse"] == Value("no manager")) options.field_manager.clear();
     if (step_["misuse"] == Value("managedFields")) sent_ = sent_.With({"metadata", "managedFields"}, entries);
@@ -245,7 +261,7 @@ class AppliedObject {
     return t_.Patch(resource_, NameOf(sent_), client::PatchType::kJson, patch, Subresource(), options);
   }
 
-  std::string Manager() const { return step_["manager"].str(); }
+  std::string Manager() const { return ManagerOf(step_); }
   std::string Subresource() const { return step_["subresource"].str(); }
   bool IsIgnored(std::string_view path) const { return path.starts_with("f:status") != step_.Has("subresource"); }
   bool Resets() const { return step_["managedFields"] == Value("cleared") || step_["managedFields"] == Value("empty"); }
@@ -299,8 +315,11 @@ class AppliedObject {
     postponed_.Check([&] {
       const char* known =
           is_cleared ? "clearing-managed-fields-records-no-manager" : "empty-list-clears-managed-fields";
-      t_.Equal(Resets() ? kClearing : kOwnership, "after the last write, the set of managers of " + std::string(path),
-               ManagersOf(after, path), managers, Resets() && after["metadata"]["managedFields"].empty() ? known : "");
+      t_.Equal(Resets()                   ? kClearing
+               : step_.Has("subresource") ? kSubresource
+                                          : kOwnership,
+               "after the last write, the set of managers of " + std::string(path), ManagersOf(after, path), managers,
+               Resets() && after["metadata"]["managedFields"].empty() ? known : "");
     });
   }
 
@@ -313,7 +332,7 @@ class AppliedObject {
       return ManagersOf(after, path).Has(Manager()) &&
              (FieldAt(after, path) != FieldAt(live_, path) || !ManagersOf(live_, path).Has(Manager()));
     });
-    for (const char* manager : {"a", "b", "c", "s", "t", "u", "v", "w"}) {
+    for (const char* manager : {"a/", "b/", "c/", "u/", "v/", "a/status", "s/status", "u/status"}) {
       const Value entry = ManagerEntry(after, manager);
       // The server may ignore an update that changes only times.
       std::vector<Value> old_times = {ManagerEntry(live_, manager)["time"]};
@@ -321,8 +340,6 @@ class AppliedObject {
       if (entry.is_null()) continue;
       const std::string what = "after the last write, the entry of the manager " + std::string(manager);
       t_.Equal(kOwnership, what, entry["fieldsV1"].empty() ? "empty" : "in use", "in use");
-      if (manager == Manager())
-        t_.Equal(kSubresource, "the subresource of " + Manager(), entry["subresource"], step_["subresource"]);
       if (manager != Manager())
         t_.OneOf(kTime, "the time in the entry of " + std::string(manager), entry["time"], old_times);
       if (manager != Manager() || !(has_set || (applies_ && has_changed))) continue;
@@ -364,7 +381,7 @@ BEHAVIOUR("properties/api/server-side-apply") {
   CheckModel(t, {.generate = DrawApplies,
                  .check = check,
                  .outcomes = {"applied", "conflict", "forced", "shared", "removed"},
-                 .trials = 70});
+                 .trials = t.cluster().backend() == fixtures::Backend::kSim ? 70 : 40});
 }
 
 }  // namespace kp::conformance

@@ -267,3 +267,28 @@
     cluster-scoped resources, such as ClusterRoles, accept it.
   proposal: >-
     Accept the field for these kinds too, or promise it only for namespaced resources.
+
+- name: replica-sets-cannot-select-replicas
+  model: properties/api/field-selectors
+  target: "1.29-"
+  seen: "1.34.3, 1.37.3"
+  page: concepts/overview/working-with-objects/field-selectors/#list-of-supported-fields
+  documented: >-
+    ReplicaSets support the field selector status.replicas.
+  observed: >-
+    A list of ReplicaSets with status.replicas=1 is refused with 400. ReplicationControllers accept it.
+  proposal: >-
+    Accept the field in apps/v1, or remove it from the table.
+
+- name: applying-a-custom-scale-fails
+  model: properties/api/apply-handover
+  target: "1.29-"
+  seen: "1.34.3, 1.37.3"
+  page: reference/using-api/server-side-apply/#conflicts
+  documented: >-
+    An apply with force succeeds, and one without force either succeeds or reports a conflict.
+  observed: >-
+    A manager applies replicas to a custom resource with two versions. A forced apply of another value to its scale
+    subresource then fails with 500, because the server tries to convert the Scale like a custom resource.
+  proposal: >-
+    Convert a Scale with the converter of the subresource.
