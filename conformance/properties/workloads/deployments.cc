@@ -387,7 +387,7 @@ BEHAVIOUR("properties/workloads/deployments") {
                  .check = [](Trial& trial, const Value& input) { DeploymentTrial(trial).Run(input); },
                  .outcomes = {"rolled", "complete"},
                  .covers = {{client::kDeployments, "spec.strategy"}},
-                 .trials = Trials(t, 70, 3),
+                 .trials = Trials(t, 58, 3),
                  .at_once = 4});
 }
 

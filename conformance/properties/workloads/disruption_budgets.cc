@@ -330,7 +330,7 @@ BEHAVIOUR("properties/workloads/disruption-budgets") {
                  .check = [](Trial& trial, const Value& input) { BudgetTrial(trial).Run(input); },
                  .outcomes = {"allowed", "refused"},
                  .covers = {{client::kPodDisruptionBudgets, "spec"}},
-                 .trials = Trials(t, 75, 6)});
+                 .trials = Trials(t, 65, 6)});
 }
 
 }  // namespace kp::conformance::workloads

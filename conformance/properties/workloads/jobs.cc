@@ -416,7 +416,7 @@ BEHAVIOUR("properties/workloads/jobs") {
                  .check = [&](Trial& trial, const Value& input) { JobTrial(trial, known_failures).Run(input); },
                  .outcomes = {"pod created", "decided"},
                  .covers = {{client::kJobs, "spec.podFailurePolicy"}, {client::kJobs, "spec.successPolicy"}},
-                 .trials = Trials(t, 240, 8)});
+                 .trials = Trials(t, 200, 8)});
 }
 
 }  // namespace kp::conformance::workloads

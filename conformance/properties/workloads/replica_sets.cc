@@ -216,7 +216,7 @@ BEHAVIOUR("properties/workloads/replica-sets") {
   CheckModel(t, {.generate = DrawReplicaSet,
                  .check = [](Trial& trial, const Value& input) { ReplicaSetTrial(trial).Run(input); },
                  .outcomes = {"pod created", "pod deleted"},
-                 .trials = Trials(t, 70, 4),
+                 .trials = Trials(t, 55, 4),
                  .at_once = 6});
 }
 

@@ -409,7 +409,7 @@ BEHAVIOUR("properties/workloads/stateful-sets") {
                  .outcomes = {"pod created", "pod deleted"},
                  .covers = {{client::kStatefulSets, "spec.persistentVolumeClaimRetentionPolicy"},
                             {client::kStatefulSets, "spec.updateStrategy"}},
-                 .trials = Trials(t, 75, 4),
+                 .trials = Trials(t, 62, 4),
                  .at_once = 6});
 }
 

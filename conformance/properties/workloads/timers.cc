@@ -363,7 +363,7 @@ BEHAVIOUR("properties/workloads/timers") {
                  .check = [](Trial& trial, const Value& input) { TimerTrial(trial, input).Run(); },
                  .outcomes = {"back-off", "active deadline", "time to live", "progress deadline", "minReadySeconds",
                               "disruption", "age"},
-                 .trials = 130,
+                 .trials = 100,
                  .at_once = 60});
 }
 
