@@ -85,3 +85,16 @@
     too.
   observed: A patch changes the ipFamilies of a headless Service without a selector from [IPv4] to [IPv6].
   proposal: Say that only Services with a cluster IP keep their primary family.
+
+- name: mirroring-stalls-with-both-families
+  model: properties/network/mirroring
+  target: "1.29-"
+  seen: "1.37.3"
+  page: concepts/services-networking/endpoint-slices/#endpointslice-mirroring
+  documented: The control plane mirrors an Endpoints object that a user has written to EndpointSlices.
+  observed: >-
+    One edit replaces the subsets with others that have new ports, and both IPv4 and IPv6 addresses. The old
+    EndpointSlices can then stay for 30 seconds or longer, while the controller logs that a slice already exists.
+  proposal: >-
+    In recycleSlices of pkg/controller/endpointslicemirroring, remove the recycled slice from toCreate by identity. It
+    is matched by its name, which is empty for every new slice, so a slice of the other family can be removed instead.

@@ -128,7 +128,22 @@ class MirrorTrial {
     const Value swapped =
         first.With("addresses", first["notReadyAddresses"]).With("notReadyAddresses", first["addresses"]);
     subsets_ = action == "swap" ? subsets_.WithItem(0, swapped) : value;
-    Edit(Obj({{"subsets", subsets_}}));
+    action == "swap" ? Edit(Obj({{"subsets", subsets_}})) : ReplaceSubsets(subsets_);
+  }
+
+  // The contradiction mirroring-stalls-with-both-families would cost a timeout, so only a strict run meets it.
+  void ReplaceSubsets(const Value& subsets) {
+    std::set<bool> families;
+    for (const Value& subset : subsets.items()) {
+      for (const std::string_view list : {"addresses", "notReadyAddresses"}) {
+        for (const Value& address : subset[list].items()) families.insert(address["ip"].str().starts_with("192"));
+      }
+    }
+    if (families.size() > 1 && t_.generation().tolerates_contradictions) {
+      Edit(Yaml("{subsets: []}"));
+      Expect(Value());
+    }
+    Edit(Obj({{"subsets", subsets}}));
   }
 
   void Expect(const Value& subsets) {
@@ -164,7 +179,7 @@ class MirrorTrial {
     for (int i = 1; i <= 1000; ++i) addresses.push_back(Obj({{"ip", "2001:db8::" + std::to_string(i)}}));
     const Value large = Yaml("{ports: [{port: 80}], notReadyAddresses: [{ip: '2001:db8::a'}]}");
     const Value small = Yaml("{ports: [{port: 81}], addresses: [{ip: 192.0.2.1}]}");
-    Edit(Obj({{"subsets", Arr({large.With("addresses", Value::Array(std::move(addresses))), small})}}));
+    ReplaceSubsets(Arr({large.With("addresses", Value::Array(std::move(addresses))), small}));
     const auto read = [&] {
       size_t count = 0;
       for (const auto& [name, slice] : PresentObjects(t_, *watch_)) count += slice["endpoints"].size();
