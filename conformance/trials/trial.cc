@@ -10,6 +10,8 @@
 namespace kp::conformance {
 namespace {
 
+constexpr int kMostReleases = 5;
+
 using api::Value;
 
 std::string Shown(const Value& value) { return value.is_string() && !value.empty() ? value.str() : api::ToJson(value); }
@@ -84,10 +86,16 @@ void Trial::DeleteObjects() {
       return later.is_gone && later.target == client::PathOf(write->created);
     };
     if (std::any_of(all.rbegin(), write, is_deleted)) continue;
-    const ApiResult left = DeleteAt(write->created, {client::Propagation::kBackground, 0});
-    const std::optional<Value> patch = left.ok() ? ReleasingPatch(*left) : std::nullopt;
-    if (!patch) continue;
-    (void)Raw("PATCH", client::PathOf(write->created), "application/merge-patch+json", "", api::ToJson(*patch));
+    ApiResult left = DeleteAt(write->created, {client::Propagation::kBackground, 0});
+    // The patch lists the other finalizers, and is rejected if a controller has removed one of them meanwhile.
+    for (int attempt = 0; attempt < kMostReleases && left.ok(); ++attempt) {
+      const std::optional<Value> patch = ReleasingPatch(*left);
+      if (!patch) break;
+      const auto answer =
+          Raw("PATCH", client::PathOf(write->created), "application/merge-patch+json", "", api::ToJson(*patch));
+      if (answer.ok() && answer->status < 300) break;
+      left = GetAt(write->created);
+    }
   }
 }
 
