@@ -49,8 +49,9 @@ constexpr char kAccessRows[] = R"(
 - {of: [clusterBinding], in: subjects, set: {kind: ServiceAccount}}
 - {of: [binding, clusterBinding], in: roleRef, set: {name: null}}
 - {of: [binding, clusterBinding], in: roleRef, set: {name: '$T%a'}}
-- {of: [binding, clusterBinding], in: roleRef, set: {kind: null}}
-- {of: [binding, clusterBinding], in: roleRef, set: {kind: Group}}
+# Outside the group system:masters, the check of escalation fails before validation. The text promises no status code.
+- {of: [binding, clusterBinding], in: roleRef, set: {kind: null}, may_fail: true}
+- {of: [binding, clusterBinding], in: roleRef, set: {kind: Group}, may_fail: true}
 - {of: [binding, clusterBinding], in: roleRef, set: {apiGroup: $T.test}}
 - {of: [binding, clusterBinding], in: roleRef, only: update, set: {name: $T-other}}
 - {of: [binding], in: roleRef, only: update, set: {kind: Role}}

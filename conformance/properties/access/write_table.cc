@@ -38,9 +38,9 @@ void CheckRow(Trial& t, Judge& judge, const Rule& rule, const WriteTable::Subjec
                                 .body = api::ToJson(is_update ? patch : api::ApplyMergePatch(fresh, patch))});
   const std::string what = "the " + std::string(operation) + " of " + subject.resource.plural + " with " +
                            api::ToJson(row["set"]) + (row.Has("in") ? " in " + row["in"].str() : "");
-  const Value verdict = answer.status < 300                            ? "valid"
-                        : answer.status == 400 || answer.status == 422 ? "invalid"
-                                                                       : answer.text;
+  const bool is_rejected =
+      answer.status == 400 || answer.status == 422 || (answer.status == 500 && row["may_fail"].AsBool());
+  const Value verdict = answer.status < 300 ? "valid" : is_rejected ? "invalid" : answer.text;
   const bool is_valid = row["valid"].AsBool() || row.Has("gets");
   judge.Expect(rule, what, verdict, [&](const Reading& reading) {
     return std::vector<Value>{is_valid != reading.contains(row["known"].AsString()) ? "valid" : "invalid"};

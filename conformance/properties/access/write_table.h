@@ -17,6 +17,7 @@ namespace kp::conformance {
 //   valid:  true, unless the result must be rejected
 //   gets:   members that the patched part must have in the response, which implies `valid`
 //   only:   "create" or "update"
+//   may_fail: true if the status 500 also counts as a rejection
 //   known:  the contradiction that explains the opposite verdict
 struct WriteTable {
   struct Subject {
