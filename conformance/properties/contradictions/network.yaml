@@ -75,6 +75,15 @@
     that is in use.
   proposal: Let a dry run look up the requested address, as it does for node ports.
 
+- name: dry-run-accepts-a-node-port-out-of-range
+  model: properties/network/services
+  target: "1.29-"
+  seen: "1.33.4"
+  page: reference/using-api/api-concepts/#make-a-dry-run-request
+  documented: A nodePort must be in range, and a dry run has the status code of the real request.
+  observed: A dry run of a Service with the nodePort 65536 succeeds.
+  proposal: Let a dry run check the range of node ports.
+
 - name: headless-service-changes-its-family
   model: properties/network/services
   target: "1.29-"

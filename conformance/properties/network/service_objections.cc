@@ -56,7 +56,10 @@ void ObjectToPorts(const Value& old, const Value& spec, const ServiceWorld& worl
     const Value node_port = HasNodePorts(spec) ? port["nodePort"] : Value();
     no.If(port["name"] == Value("P") || (port["name"].empty() && ports.size() > 1), "a port has no valid name");
     no.If(port["appProtocol"] == Value("no label"), "an appProtocol is no label");
-    no.If(port["targetPort"].AsInt() > 65535 || node_port.AsInt() > 65535, "a port is out of range");
+    no.If(port["targetPort"].AsInt() > 65535, "a port is out of range");
+    no.If(node_port.AsInt() > 65535 && !IsDryRun(old, spec), "a nodePort is out of range");
+    no.Known(node_port.AsInt() > 65535 && IsDryRun(old, spec), "a nodePort is out of range",
+             "dry-run-accepts-a-node-port-out-of-range");
     no.If(node_port == world.taken["port"] || (!node_port.is_null() && node_port == health), "a nodePort is in use");
     no.is_open |= !node_port.is_null() && node_port == old["healthCheckNodePort"];
     no.is_open |=
