@@ -1,4 +1,5 @@
 // The validation and the defaults of roles, bindings and access reviews.
+#include "conformance/behaviour.h"
 #include "conformance/properties/access/write_table.h"
 #include "conformance/properties/admission/judge.h"
 #include "conformance/trials/draw.h"

@@ -115,7 +115,7 @@ constexpr char kEdges[] = R"(
 }  // namespace
 
 const std::vector<Value>& PodChanges() {
-  static const auto* const all = [] {
+  static const auto* const kAll = [] {
     const Value listed = Yaml(kChanges);
     auto* changes = new std::vector(listed.items().begin(), listed.items().end());
     for (const char* action : {"httpGet", "tcpSocket"}) {
@@ -128,7 +128,7 @@ const std::vector<Value>& PodChanges() {
     }
     return changes;
   }();
-  return *all;
+  return *kAll;
 }
 
 Value PodChangesAtEdges() { return Yaml(kEdges); }

@@ -58,10 +58,10 @@ constexpr char kUpdatesOfPods[] = R"(
 
 // The first kStorableWorkloads of them can be stored without creating pods, and their templates can be updated.
 const std::vector<Value>& WorkloadResources() {
-  static const auto* const all =
+  static const auto* const kAll =
       new std::vector<Value>{"podtemplates",           "deployments", "replicasets", "statefulsets",
                              "replicationcontrollers", "cronjobs",    "daemonsets",  "jobs"};
-  return *all;
+  return *kAll;
 }
 constexpr int64_t kStorableWorkloads = 6;
 
