@@ -22,7 +22,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "4a2646bfc01563e3811eb2efc7c774737d6dabda"
+CLEAN = "769663b2afe23b3f0ab5a61be736767ec2fc65b1"
 CLANG_TIDY = "clang-tidy-14"
 
 
