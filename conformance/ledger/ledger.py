@@ -87,6 +87,8 @@ def show(ledger: Ledger, options: argparse.Namespace) -> int:
 
 
 def check(ledger: Ledger, options: argparse.Namespace) -> int:
+    if not any(ledger.values()):
+        raise ValueError(f"{options.ledger} has no statements; `update` generates them")
     files = (options.ledger.resolve().parent / "properties/contradictions").glob("*.yaml")
     known = {each["name"] for path in files for each in yaml.safe_load(path.read_text(encoding="utf-8"))}
     found = entries.mistakes(ledger, known) + citations.mistakes(ledger, read_citations(options))

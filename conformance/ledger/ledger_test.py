@@ -118,6 +118,11 @@ class Tool(unittest.TestCase):
             f"repeats {first}, whose label is 'untestable advice'", "repeats the unknown statement 0123456789",
             "names the unknown contradiction nothing"])
 
+    def test_an_empty_ledger_does_not_pass(self):
+        for path in self.root.glob("statements/*/*.txt"):
+            path.write_text("")
+        self.assertIn("has no statements", self.tool(2, "check"))
+
     def test_a_citation_must_name_a_testable_statement(self):
         first, second, third = ids(PAGE)[:3]
         self.label("open", f"repeats {first}", "untestable advice")
