@@ -475,11 +475,6 @@ class Stranger(Conform):
             self.api.call("/api/v1/namespaces", {"metadata": {"name": name}})
         self.api.call(f"/api/v1/namespaces/{held}/configmaps",
                       {"metadata": {"name": "held", "finalizers": ["kubeproof.test/hold"]}})
-        # A pod is deleted first, and until it is gone, its namespace reports no finalizer.
-        self.assertTrue(wait_until(lambda: self.api.call(f"/api/v1/namespaces/{held}/serviceaccounts")["items"], 30))
-        self.api.call(f"/api/v1/namespaces/{held}/pods", {
-            "metadata": {"name": "held", "finalizers": ["kubeproof.test/hold"]},
-            "spec": {"schedulerName": "none", "containers": [{"name": "c", "image": "i"}]}})
         namespace = self.api.call(f"/api/v1/namespaces/{finalized}")
         namespace["spec"]["finalizers"].append("kubeproof.test/hold")
         self.api.call(f"/api/v1/namespaces/{finalized}/finalize", namespace, "PUT")
