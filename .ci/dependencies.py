@@ -100,7 +100,7 @@ ARROWS: dict[str, list[str]] = {
     "fixtures/user": ["fixtures", *REFERENCE],
     "fixtures/install": ["fixtures", "fixtures/user", *REFERENCE],
     "fixtures/options": ["fixtures", "fixtures/user", *REFERENCE],
-    "conformance": ["fixtures", "properties", "reports", BASE, "reference/api", "reference/runtime",
+    "conformance": ["fixtures", "properties", "reports", BASE, "reference/api", "reference/cel", "reference/runtime",
                     "reference/client"],
     # It stands between a client and the API.
     "chaos/api": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/transport", "reference/client"],

@@ -14,6 +14,11 @@ std::vector<Behaviour>& Registry() {
   return registry;
 }
 
+std::vector<std::vector<Behaviour> (*)()>& Lists() {
+  static std::vector<std::vector<Behaviour> (*)()> lists;
+  return lists;
+}
+
 // The compiler may have been given an absolute path.
 std::string_view FromRoot(std::string_view file) {
   const size_t start = file.rfind("conformance/behaviours/");
@@ -31,8 +36,11 @@ BehaviourRegistrar::BehaviourRegistrar(void (*body)(Context&), const char* file,
   Registry().push_back({id, variant, file, line, body});
 }
 
+BehaviourRegistrar::BehaviourRegistrar(std::vector<Behaviour> (*list)()) { Lists().push_back(list); }
+
 std::vector<Behaviour> RegisteredBehaviours() {
   std::vector<Behaviour> behaviours = Registry();
+  for (const auto list : Lists()) std::ranges::copy(list(), std::back_inserter(behaviours));
   for (Behaviour& behaviour : behaviours) behaviour.file = FromRoot(behaviour.file);
   std::ranges::sort(behaviours, {}, [](const Behaviour& b) { return std::pair(b.name(), b.file); });
   return behaviours;

@@ -39,6 +39,8 @@ class BehaviourRegistrar {
  public:
   BehaviourRegistrar(void (*body)(Context&), const char* file, int line, std::string_view id,
                      std::string_view variant = "");
+  // For tests that are data, which is read only when a run needs it.
+  explicit BehaviourRegistrar(std::vector<Behaviour> (*list)());
 };
 
 }  // namespace kp::conformance

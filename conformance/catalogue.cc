@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 
+#include "conformance/cases.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
@@ -274,6 +275,9 @@ const Catalogue& BuiltinCatalogue() {
   static const Catalogue catalogue = [] {
     Result<Catalogue> parsed = ParseCatalogue(EmbeddedCatalogue());
     CHECK(parsed.ok()) << parsed.error().message();
+    const std::string source(kCaseSource);
+    parsed->sources.emplace(source, Source{.id = source, .page = source});
+    for (const auto& [id, test] : BuiltinCases().by_id) parsed->entries.emplace(id, EntryOf(test));
     return std::move(parsed).value();
   }();
   return catalogue;

@@ -196,9 +196,12 @@ Context::ApiResult Context::Create(const Resource& resource, const Value& object
 
 Context::ApiResult Context::Update(const Resource& resource, const Value& object, const std::string& subresource,
                                    const client::WriteOptions& options) {
-  ObjectRef ref = Ref(resource, NameOf(object), subresource);
+  return UpdateAt(Ref(resource, NameOf(object), subresource), object, options);
+}
+
+Context::ApiResult Context::UpdateAt(const ObjectRef& ref, const Value& object, const client::WriteOptions& options) {
   if (!options.dry_run) CheckOwn(client::PathOf(ref));
-  bool repeats = Repeats() && subresource.empty();
+  bool repeats = Repeats() && ref.subresource.empty();
   std::string token = repeats ? random_.NameSuffix(12) : "";
   const Value own = Pods() != nullptr ? Pods()->Object(ref, object, options) : object;
   Value body = repeats ? own.With({"metadata", "annotations", kTokenKey}, token) : own;
@@ -212,7 +215,7 @@ Context::ApiResult Context::Update(const Resource& resource, const Value& object
   if (result.ok() || calls < 2) return result;
   if (gate_ && result.error().code() == 404) Inconclusive(AfterLostAnswer(result.error()));
   if (result.error().code() != 409) return result;
-  ApiResult there = Get(resource, NameOf(object));
+  ApiResult there = GetAt({ref.resource, ref.ns, ref.name, ""});
   if (there.ok() && there->At({"metadata", "annotations", kTokenKey}).AsString() == token) return there;
   return result;
 }
@@ -220,7 +223,11 @@ Context::ApiResult Context::Update(const Resource& resource, const Value& object
 Context::ApiResult Context::Patch(const Resource& resource, const std::string& name, client::PatchType type,
                                   const Value& patch, const std::string& subresource,
                                   const client::WriteOptions& options) {
-  ObjectRef ref = Ref(resource, name, subresource);
+  return PatchAt(Ref(resource, name, subresource), type, patch, options);
+}
+
+Context::ApiResult Context::PatchAt(const ObjectRef& ref, client::PatchType type, const Value& patch,
+                                    const client::WriteOptions& options) {
   if (!options.dry_run) CheckOwn(client::PathOf(ref));
   const Value body = Pods() != nullptr ? Pods()->Patch(ref, type, patch, options) : patch;
   int calls = 0;

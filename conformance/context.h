@@ -13,6 +13,7 @@
 
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -113,6 +114,14 @@ class Context {
   // ---- narration ----
   void Step(std::string text, reports::Reason reason = {});
 
+  // The expectations from here to the next call, or to the end of the test, check these statements of
+  // conformance/ledger. Their IDs are separated by spaces, in a string literal within the body of a BEHAVIOUR.
+  void Cite(std::string_view statements);
+  void EndCitation() { Cite(""); }
+  // Those of the last call, and those of all calls by any part of the test.
+  std::string_view citation() const { return citation_; }
+  const std::set<std::string, std::less<>>& citations() const { return citations_; }
+
   // ---- calls; namespaced resources are those of ns() ----
   ApiResult Get(const client::Resource& resource, const std::string& name, const std::string& subresource = "");
   ApiResult List(const client::Resource& resource, const client::ListOptions& options = {});
@@ -127,6 +136,9 @@ class Context {
                    const client::DeleteOptions& options = {});
   // Any ref: another namespace, a subresource POST (bindings, evictions, tokens).
   ApiResult CreateAt(const client::ObjectRef& ref, const api::Value& object, const client::WriteOptions& options = {});
+  ApiResult UpdateAt(const client::ObjectRef& ref, const api::Value& object, const client::WriteOptions& options = {});
+  ApiResult PatchAt(const client::ObjectRef& ref, client::PatchType type, const api::Value& patch,
+                    const client::WriteOptions& options = {});
   ApiResult GetAt(const client::ObjectRef& ref);
   ApiResult ListAt(const client::ObjectRef& ref, const client::ListOptions& options);
   ApiResult DeleteAt(const client::ObjectRef& ref, const client::DeleteOptions& options = {});
@@ -145,6 +157,7 @@ class Context {
   void MustDelete(const client::Resource& resource, const std::string& name, const client::DeleteOptions& options = {});
   std::vector<api::Value> MustList(const client::Resource& resource, const client::ListOptions& options = {});
   api::Value Must(ApiResult result, std::string_view what);
+  void DeleteAtEnd(client::ObjectRef ref) { made_.push_back(std::move(ref)); }
 
   // Runs `calls` with a client of another identity in place of the admin's.
   void As(const fixtures::Identity& identity, FunctionRef<void()> calls);
@@ -276,7 +289,9 @@ class Context {
   std::shared_ptr<PodWrites> pods_;
   std::string ns_;
   std::vector<StepRecord> steps_;
-  std::vector<client::ObjectRef> made_;  // cluster-scoped, to be deleted
+  std::string citation_;
+  std::set<std::string, std::less<>> citations_;  // of the root
+  std::vector<client::ObjectRef> made_;           // cluster-scoped, to be deleted
   std::unique_ptr<client::KubeClient> identity_client_;
   Timeline timeline_;
   std::vector<Creation> creations_;

@@ -21,6 +21,11 @@ bool IsWithin(std::string_view field, std::string_view path) {
 using api::ApiStatus;
 using api::Value;
 
+void Context::Cite(std::string_view statements) {
+  citation_ = statements;
+  if (!root_->citations_.contains(statements)) root_->citations_.emplace(statements);
+}
+
 void Context::Fail(std::string message) { throw TestEnd{TestEnd::Kind::kFailed, std::move(message)}; }
 
 void Context::NotApplicable(const reports::Lack& lack) {

@@ -7,6 +7,7 @@
 #include <exception>
 
 #include "conformance/explanation.h"
+#include "reference/base/strings.h"
 #include "reports/verdict.h"
 
 namespace kp::conformance {
@@ -38,6 +39,15 @@ void Narrate(const Context& context, TestResult& result) {
   for (const Sighting& s : context.sightings()) result.timeline.push_back({s.at, s.object, s.event, s.detail});
 }
 
+std::vector<std::string> StatementsIn(const std::set<std::string, std::less<>>& citations) {
+  std::set<std::string> ids;
+  for (const std::string_view citation : citations) {
+    for (const std::string_view id : Split(citation, ' ')) ids.emplace(id);
+  }
+  ids.erase("");
+  return {ids.begin(), ids.end()};
+}
+
 // Failures of EXPECT_... and ASSERT_..., which do not come as exceptions.
 void FailBy(const testing::TestPartResultArray& parts, TestResult& result) {
   for (int i = 0; i < parts.size(); ++i) {
@@ -64,6 +74,8 @@ TestEnd RunBody(const Job& job, const Disturbance& disturbance, Context& context
     FailBy(parts, result);
     const bool has_failed_before = result.outcome == Outcome::kFail;
     Conclude(result, end);
+    if (!has_failed_before && result.outcome == Outcome::kFail)
+      result.failed_statements = StatementsIn({std::string(context.citation())});
     if (!has_failed_before) return end;
   } catch (const std::exception& error) {
     FailBy(parts, result);
@@ -113,6 +125,7 @@ TestResult RunJob(const Job& job, fixtures::Cluster& cluster, const Disturbance&
   const bool is_bundled = cluster.backend() != fixtures::Backend::kRemote && !cluster.Has("stock");
   if (!job.exact_messages.value_or(is_bundled)) context.AllowOtherWording();
   const TestEnd failure = RunBody(job, disturbance, context, result);
+  if (result.outcome == Outcome::kPass) result.statements = StatementsIn(context.citations());
   result.news = context.news();
   result.exploration = context.exploration();
   Explain(context, result);

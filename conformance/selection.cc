@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "conformance/cases.h"
+#include "conformance/statements.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
@@ -17,15 +19,24 @@ bool Contains(const std::vector<std::string>& list, const Text& text) {
   return std::ranges::find(list, text) != list.end();
 }
 
-bool HasBasis(const Entry& entry, const std::vector<std::string>& names) {
-  return entry.basis &&
-         std::ranges::any_of(names, [&](const std::string& name) { return Includes(*ParseBasis(name), *entry.basis); });
+// A test that rests on the implementation may still check some documented statements.
+bool CitesDocumentation(const Entry& entry, const std::vector<std::string>& bases) {
+  return Contains(bases, BasisName(Basis::kDocumentation)) && !Citations::Builtin().StatementsOf(entry.id).empty();
+}
+
+// The cases would make a default run much longer. One that shows where the documentation is wrong checks no promise.
+bool IsWantedCase(const Entry& entry, const Selection& selection) {
+  const bool is_named = !selection.ids.empty() || selection.rerun || Contains(selection.areas, kCaseArea) ||
+                        std::ranges::any_of(selection.focus, IsCase);
+  return is_named || (entry.basis == Basis::kDocumentation && (selection.is_complete || !selection.pages.empty()));
 }
 
 bool IsChosen(const Entry& entry, const Selection& selection) {
+  if (IsCase(entry.id) && !IsWantedCase(entry, selection)) return false;
   if (!selection.ids.empty() && !Contains(selection.ids, entry.id)) return false;
   if (!selection.areas.empty() && !Contains(selection.areas, entry.area())) return false;
-  if (!selection.bases.empty() && !HasBasis(entry, selection.bases)) return false;
+  if (!selection.bases.empty() && !HasBasis(entry, selection.bases) && !CitesDocumentation(entry, selection.bases))
+    return false;
   if (!selection.focus.empty() && !AnyMatches(selection.focus, entry.id)) return false;
   if (AnyMatches(selection.skip, entry.id)) return false;
   if (selection.quick && !selection.quick->contains(entry.id)) return false;
@@ -54,6 +65,11 @@ Status CheckNames(const Catalogue& catalogue, const Selection& selection) {
 
 }  // namespace
 
+bool HasBasis(const Entry& entry, const std::vector<std::string>& names) {
+  return entry.basis &&
+         std::ranges::any_of(names, [&](const std::string& name) { return Includes(*ParseBasis(name), *entry.basis); });
+}
+
 Result<Shard> ParseShard(std::string_view text) {
   const auto parts = Split(text, '/');
   if (parts.size() == 2) {
@@ -69,6 +85,14 @@ Result<std::vector<const Entry*>> Select(const Catalogue& catalogue, const Selec
   std::vector<const Entry*> chosen;
   for (const auto& [id, entry] : catalogue.entries) {
     if (IsChosen(entry, selection)) chosen.push_back(&entry);
+  }
+  if (!selection.pages.empty()) {
+    const Result<NameSet> pages = Ledger::Builtin().FindPages(selection.pages);
+    if (!pages.ok()) return pages.error();
+    const NameSet citing = BehavioursOfPages(Ledger::Builtin(), Citations::Builtin(), *pages);
+    if (citing.empty())
+      return Status(Code::kInvalidArgument, "no test checks a statement of " + Join(selection.pages, " or "));
+    std::erase_if(chosen, [&](const Entry* entry) { return !citing.contains(entry->id); });
   }
   for (const std::string& id : selection.ids) {
     const auto retired = catalogue.retired.find(id);

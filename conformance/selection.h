@@ -30,15 +30,21 @@ struct Selection {
   std::vector<std::string> areas;
   std::vector<std::string> ids;
   std::vector<std::string> bases;              // names, as in basis.h
+  std::vector<std::string> pages;              // as Ledger::FindPages takes them
   std::optional<std::set<std::string>> rerun;  // the ids that failed in an earlier run
   std::optional<std::set<std::string>> quick;  // the ids of a quick run
   std::string profile;                         // leaves out entries of another profile
   Shard shard;
+  // Also selects the cases of conformance/cases, which are otherwise selected only by their name, area or page.
+  bool is_complete = false;
 };
 
-// In the order of ids. kInvalidArgument for an unknown id, area or basis, and when
+// In the order of ids. kInvalidArgument for an unknown id, area, basis or page, and when
 // nothing is left: a run of nothing must not look like a pass.
 Result<std::vector<const Entry*>> Select(const Catalogue& catalogue, const Selection& selection);
+
+// Whether one of these names selects the basis of the whole entry. The names must be valid.
+bool HasBasis(const Entry& entry, const std::vector<std::string>& names);
 
 // What a cluster offers, for `needs`: {"nodes", 3}, {"fast-time", 1}. And {"minor-release", 33} for `since` and
 // `until`; without it, the cluster has all that the catalogue asks for.

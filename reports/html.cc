@@ -13,6 +13,7 @@ RunRecord WithoutRepeatedDetail(RunRecord run) {
   std::set<std::pair<std::string, std::string>> shown;
   for (TestResult& result : run.results) {
     if (result.outcome != Outcome::kPass) continue;
+    result.statements.clear();
     if (!shown.emplace(result.id + "#" + result.test, result.backend).second) {
       result.steps.clear();
       result.timeline.clear();

@@ -93,7 +93,30 @@ Json ToJson(const TestResult& result) {
   if (!result.failure.empty()) json["failure"] = result.failure;
   if (result.timed_out) json["timed_out"] = true;
   if (result.exploration != Exploration()) json["exploration"] = ToJson(result.exploration);
+  if (!result.statements.empty()) json["statements"] = result.statements;
+  if (!result.failed_statements.empty()) json["failed_statements"] = result.failed_statements;
   return json;
+}
+
+Json ToJson(const DocumentationResult& documentation) {
+  Json pages = Json::array();
+  for (const PageResult& page : documentation.pages) {
+    Json& entry = pages.emplace_back(Json{{"page", page.page}, {"counts", page.counts}});
+    for (const FailedStatement& each : page.failed)
+      entry["failed"].push_back({{"id", each.id}, {"section", each.section}});
+  }
+  return {{"counts", documentation.counts}, {"pages", std::move(pages)}};
+}
+
+DocumentationResult DocumentationOf(const Json& json) {
+  DocumentationResult documentation{json.at("counts").get<StatementCounts>()};
+  for (const Json& entry : json.at("pages")) {
+    PageResult page{entry.at("page"), entry.at("counts").get<StatementCounts>()};
+    for (const Json& each : entry.value("failed", Json::array()))
+      page.failed.push_back({each.at("id"), each.at("section")});
+    documentation.pages.push_back(std::move(page));
+  }
+  return documentation;
 }
 
 // Readers of earlier releases know only the refutations, so these repeat the findings that fail.
@@ -193,6 +216,8 @@ TestResult ResultFrom(const Json& json) {
   result.failure = json.value("failure", "");
   result.timed_out = json.value("timed_out", false);
   if (json.contains("exploration")) result.exploration = ExplorationOf(json.at("exploration"));
+  result.statements = json.value("statements", std::vector<std::string>());
+  result.failed_statements = json.value("failed_statements", std::vector<std::string>());
   return result;
 }
 
@@ -218,6 +243,7 @@ RunRecord RunFrom(const Json& json) {
   for (const Json& result : json.at("results")) run.results.push_back(ResultFrom(result));
   if (!json.contains("findings")) std::ranges::for_each(run.results, RecoverReason);
   if (json.contains("claim")) run.claim = ClaimFrom(json.at("claim"));
+  if (json.contains("documentation")) run.documentation = DocumentationOf(json.at("documentation"));
   const auto findings = api::ParseJson(json.value("findings", Json::array()).dump());
   if (!findings.ok()) throw std::invalid_argument(findings.status().message());
   run.findings = FindingsFromValue(*findings);
@@ -244,6 +270,7 @@ std::string RenderJson(const RunRecord& run, std::string_view own_fields) {
                {"results", Json::array()}};
   for (const BehaviourNote& note : run.behaviours) json["behaviours"].push_back(ToJson(note));
   for (const TestResult& result : run.results) json["results"].push_back(ToJson(result));
+  if (!run.documentation.pages.empty()) json["documentation"] = ToJson(run.documentation);
   if (!own_fields.empty()) json.update(Json::parse(own_fields));
   // A message may quote bytes that are no UTF-8.
   return json.dump(1, ' ', false, Json::error_handler_t::replace) + "\n";

@@ -12,6 +12,7 @@
 #include "reference/base/status.h"
 #include "reference/base/time.h"
 #include "reports/claim.h"
+#include "reports/documentation.h"
 #include "reports/exploration.h"
 #include "reports/finding.h"
 
@@ -96,6 +97,9 @@ struct TestResult {
   std::string failure = {};  // the test's own message, if an excuse has been put before it
   bool timed_out = false;    // the test's own failure was a timeout
   Exploration exploration = {};
+  // The IDs of documented statements: those that a pass has checked, and those whose check has failed.
+  std::vector<std::string> statements = {};
+  std::vector<std::string> failed_statements = {};
 
   std::string_view area() const { return std::string_view(id).substr(0, id.find('/')); }
   bool operator==(const TestResult&) const = default;
@@ -116,6 +120,7 @@ struct RunRecord {
   std::vector<TestResult> results;
   Claim claim;             // of the whole run; verdict.h decides it
   Findings findings = {};  // each that fails refutes the claim
+  DocumentationResult documentation = {};
   bool operator==(const RunRecord&) const = default;
 };
 

@@ -40,6 +40,7 @@ int RunPython(int argc, char** argv);
 int RunPythonCore(int argc, char** argv);
 int RunRelay(int argc, char** argv);
 int RunReplay(int argc, char** argv);
+int RunReportCommand(int argc, char** argv);
 int RunRun(int argc, char** argv);
 int RunScenario(int argc, char** argv);
 int RunScheduler(int argc, char** argv);
@@ -67,6 +68,7 @@ const std::vector<Command>& Commands() {
       {"agent", RunAgent},
       {"serve", RunServe},
       {"replay", RunReplay},
+      {"report", RunReportCommand},
       {"properties", RunProperties},
       {"hunt", RunHunt},
       {"explore", RunExplore},

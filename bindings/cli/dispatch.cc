@@ -64,8 +64,9 @@ const Command* FindProgram(std::string_view name) {
 
 // True for the stable names of components, and of other commands that neither judge nor have one below them that does.
 bool StartsWithoutTable(std::string_view name) {
-  constexpr std::string_view kMayJudge[] = {"chaos",   "check",      "compare", "conform",  "explore", "hunt",
-                                            "mutants", "properties", "run",     "scenario", "torture", "upgrade"};
+  constexpr std::string_view kMayJudge[] = {"chaos",    "check",   "compare",    "conform", "explore",
+                                            "hunt",     "mutants", "properties", "report",  "run",
+                                            "scenario", "torture", "upgrade"};
   return std::ranges::count(kMayJudge, name) == 0 && FindProgram(name) != nullptr;
 }
 

@@ -528,6 +528,25 @@
   by: [auth/authn/impersonation-needs-its-verb, auth/rbac/resource-names-restrict, properties/rbac/decisions]
   in: reference/apiserver/auth/rbac_policy.cc
   replace: '&& (names.empty() || Contains(names, attributes.name))'
+- name: kinds-have-no-own-defaults
+  breaks: no built-in kind gets the defaults that depend on other fields
+  by: [services/defaults/session-affinity-lasts-three-hours]
+  in: reference/apiserver/rest/write_steps.cc
+  function: WithDefaults
+  replace: hooks.defaults(filled)
+  with: Value(filled)
+- name: creations-are-not-validated
+  breaks: a new object of any kind is accepted, whatever it contains
+  by: [validation/ingresses/fields]
+  in: reference/apiserver/rest/write_steps.cc
+  function: CheckObject
+  insert: return {};
+- name: updates-are-not-validated
+  breaks: any change of a built-in object is accepted
+  by: [validation/pods/changes]
+  in: reference/apiserver/rest/update.cc
+  function: CheckUpdate
+  insert: return {};
 - name: pod-defaults-nothing
   breaks: a pod gets no defaults that depend on other fields
   by: [pods/defaults/of-containers, pods/defaults/of-the-pod]

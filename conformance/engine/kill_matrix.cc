@@ -33,7 +33,8 @@ std::string PrintKillMatrixJson(const KillMatrix& matrix) {
                     {"crashed", row.crashed},
                     {"without_faults", row.without_faults},
                     {"idle", row.idle},
-                    {"tried", row.tried}});
+                    {"tried", row.tried},
+                    {"statements", row.statements}});
   }
   return Json{{"mutants", rows}, {"unproven", Unproven(matrix)}}.dump(2) + "\n";
 }
@@ -45,7 +46,8 @@ Result<KillMatrix> ParseKillMatrix(const std::string& text) {
     for (const Json& row : json.at("mutants")) {
       matrix.rows.push_back({row.at("name"), row.at("component"), row.at("breaks"), row.at("faults"), row.at("killed"),
                              Texts(row.at("by")), Texts(row.at("crashed")), Texts(row.at("without_faults")),
-                             Texts(row.at("idle")), row.at("tried")});
+                             Texts(row.at("idle")), row.at("tried"),
+                             row.value("statements", decltype(MutantRow::statements)())});
     }
     return matrix;
   } catch (const Json::exception& error) {

@@ -1,6 +1,7 @@
 // Which behaviours noticed which deliberate bug. The last one is kept in runs/mutants.json.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -21,6 +22,8 @@ struct MutantRow {
   std::vector<std::string> without_faults;  // of a mutant that needs faults: what noticed it all the same
   std::vector<std::string> idle;            // expected to notice, and did not
   int tried = 0;                            // tests run
+  // For each behaviour, the documented statements whose check has failed.
+  std::map<std::string, std::set<std::string>> statements = {};
 
   bool AsExpected() const { return killed && without_faults.empty() && idle.empty(); }
 };

@@ -7,6 +7,7 @@
 
 #include "conformance/engine/property_host.h"
 #include "conformance/selection.h"
+#include "conformance/statements.h"
 #include "properties/property.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
@@ -18,6 +19,13 @@ using conformance::Entry;
 using reports::Outcome;
 
 namespace {
+
+// How many further mutants a test meets for its citations. A model takes a hundred times as long as an example.
+constexpr size_t kMutantsOfTest = 40;
+constexpr size_t kMutantsOfModel = 6;
+// Nearly all tests run the code of these, but they fail most rows of a table of valid and invalid objects.
+constexpr std::string_view kBroadMutants[] = {"creations-are-not-validated", "updates-are-not-validated",
+                                              "schema-no-defaults", "kinds-have-no-own-defaults"};
 
 bool Contains(const std::vector<std::string>& list, std::string_view text) {
   return std::ranges::find(list, text) != list.end();
@@ -64,6 +72,7 @@ MutantRun::MutantRun(const MutantRunOptions& options, std::vector<Mutant> mutant
 Result<bool> MutantRun::Run() {
   conformance::Selection selection;
   selection.ids = options_.ids;
+  selection.is_complete = options_.statements;
   auto entries = conformance::Select(conformance::BuiltinCatalogue(), selection);
   if (!entries.ok()) return entries.error();
   entries_ = std::move(entries).value();
@@ -79,6 +88,11 @@ Result<bool> MutantRun::Run() {
   if (completed && !options_.likely) completed = FindReached();
   if (completed && !options_.likely) {
     for (size_t i = 0; i < mutants_.size(); ++i) PlanOthers(i);
+    std::map<std::string_view, int> reach;
+    for (const auto& [id, names] : reached_) {
+      for (const std::string& name : names) ++reach[name];
+    }
+    for (const Entry* entry : entries_) PlanForStatements(*entry, reach);
     completed = run();
   }
   progress_.Finish();
@@ -116,7 +130,7 @@ void MutantRun::PlanNamed(size_t mutant) {
 bool MutantRun::FindReached() {
   const auto is_open = [this](const Mutant& m) {
     const MutantRow& row = matrix_.rows[static_cast<size_t>(&m - mutants_.data())];
-    return !m.faults && (options_.full || !IsKilled(row));
+    return !m.faults && (options_.full || options_.statements || !IsKilled(row));
   };
   if (std::ranges::none_of(mutants_, is_open)) return true;
   std::vector<std::string> ids;
@@ -160,7 +174,33 @@ void MutantRun::PlanOthers(size_t mutant) {
   for (PlannedJob& job : jobs) trials_.push_back({mutant, std::move(job)});
 }
 
+// The mutants whose code the fewest tests run are the most likely to be about the subject of this one. `reach` counts
+// those tests.
+void MutantRun::PlanForStatements(const Entry& entry, const std::map<std::string_view, int>& reach) {
+  if (!options_.statements || !HasUnprovenCitations(entry.id)) return;
+  std::vector<std::pair<int, size_t>> candidates;
+  for (size_t i = 0; i < mutants_.size(); ++i) {
+    const Mutant& m = mutants_[i];
+    if (!m.faults && !Contains(m.by, entry.id) && reached_[entry.id].contains(m.name))
+      candidates.emplace_back(std::ranges::count(kBroadMutants, m.name) > 0 ? 0 : reach.at(m.name), i);
+  }
+  std::ranges::sort(candidates);
+  candidates.resize(std::min(candidates.size(), conformance::IsGenerated(entry.id) ? kMutantsOfModel : kMutantsOfTest));
+  const std::vector<PlannedJob> jobs = JobsOf({entry.id}, false);
+  for (const auto& [tests, mutant] : candidates) {
+    for (const PlannedJob& job : jobs) trials_.push_back({.mutant = mutant, .planned = job, .for_statements = true});
+  }
+}
+
+bool MutantRun::HasUnprovenCitations(std::string_view behaviour) const {
+  const auto proven = proven_.find(behaviour);
+  return std::ranges::any_of(conformance::Citations::Builtin().StatementsOf(behaviour), [&](std::string_view id) {
+    return proven == proven_.end() || !proven->second.contains(std::string(id));
+  });
+}
+
 bool MutantRun::Wanted(const Trial& trial) const {
+  if (trial.for_statements) return HasUnprovenCitations(trial.planned.job.behaviour.id);
   const MutantRow& row = matrix_.rows[trial.mutant];
   if (trial.without_faults) return true;
   const std::string_view id = trial.planned.job.behaviour.id;
@@ -211,7 +251,7 @@ void MutantRun::TakeTrial(size_t trial, const EndedJob& ended) {
   PlannedJob planned = trials_[trial].planned;
   if (planned.host == properties_.get()) planned = PlanProperty(ended.result.id, ended.result.seed, *one_seed_);
   const JobKey key = {planned.job.behaviour.name(), planned.job.seed, planned.host};
-  const Suspicion suspicion{trial, ended.result.message};
+  const Suspicion suspicion{trial, ended.result.message, ended.result.failed_statements};
   if (const auto known = sound_.find(key); known != sound_.end()) {
     if (known->second) Note(suspicion);
     return;
@@ -237,6 +277,10 @@ void MutantRun::Note(const Suspicion& suspicion) {
   MutantRow& row = matrix_.rows[trial.mutant];
   if (trial.without_faults) return AddOnce(row.without_faults, id);
   AddOnce(row.by, id);
+  for (const std::string& statement : suspicion.statements) {
+    row.statements[std::string(id)].insert(statement);
+    proven_[std::string(id)].insert(statement);
+  }
   if (std::exchange(row.killed, true)) return;
   progress_.Say("killed  " + row.name + " by " + std::string(id) + ": " + FirstLine(suspicion.message));
 }

@@ -26,9 +26,10 @@ struct MutantRunOptions {
   std::vector<std::string> ids;  // behaviours to which it is confined
   int seeds = 20;                // of faulted runs; without faults one seed tells as much as twenty
   int jobs = 2;
-  bool full = false;     // every behaviour under every mutant
-  bool likely = false;   // none but the tests that are named for a mutant
-  bool crashes = false;  // a crash or a hang is a kill, too
+  bool full = false;        // every behaviour under every mutant
+  bool likely = false;      // none but the tests that are named for a mutant
+  bool crashes = false;     // a crash or a hang is a kill, too
+  bool statements = false;  // further mutants for the citations that none has failed yet
 };
 
 class MutantRun {
@@ -47,6 +48,7 @@ class MutantRun {
     size_t mutant = 0;
     PlannedJob planned;
     bool without_faults = false;  // it must not notice
+    bool for_statements = false;
   };
   // With the mutant on, or the sound reference: to be compared with, or to see which mutants it would meet.
   struct Task {
@@ -57,6 +59,7 @@ class MutantRun {
   struct Suspicion {
     size_t trial;
     std::string message;
+    std::vector<std::string> statements;
   };
 
   // `first_seed` counts under faults alone.
@@ -65,6 +68,8 @@ class MutantRun {
   // False when it was interrupted.
   bool FindReached();
   void PlanOthers(size_t mutant);
+  void PlanForStatements(const conformance::Entry& entry, const std::map<std::string_view, int>& reach);
+  bool HasUnprovenCitations(std::string_view behaviour) const;
   bool Wanted(const Trial& trial) const;
   std::optional<size_t> Next();
   std::string Work(size_t task) const;
@@ -92,6 +97,7 @@ class MutantRun {
   std::map<JobKey, bool> sound_;        // verdicts of comparisons
   std::map<JobKey, std::vector<Suspicion>> suspicions_;
   std::map<std::string, std::set<std::string>, std::less<>> reached_;  // by behaviour: mutants whose code it runs
+  std::map<std::string, std::set<std::string>, std::less<>> proven_;   // by behaviour: statements that have failed
   KillMatrix matrix_;
 };
 

@@ -61,6 +61,7 @@ void Run::Judge(const std::vector<Check>& checks, const std::function<std::strin
   t_.Step("judge the history of " + std::to_string(events_.size() / 2) + " operations");
   std::string doubt;
   for (const Check& check : checks) {
+    t_.Cite(check.rule.statements);
     const checkers::Verdict verdict = VerdictOn(events_, check.checker);
     if (verdict.valid == checkers::Valid::kUnknown) doubt = Trim(verdict.explanation);
     if (verdict.valid != checkers::Valid::kFalse) continue;
@@ -70,6 +71,7 @@ void Run::Judge(const std::vector<Check>& checks, const std::function<std::strin
     t_.exploration().counterexample = report.counterexample;
     t_.Fail(report.message);
   }
+  t_.EndCitation();
   const std::vector<std::string> missing = MissingOutcomes();
   if (missing.empty() && doubt.empty()) return;
   if (last_error_) setup_.CheckRefusal(*last_error_);

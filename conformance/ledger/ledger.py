@@ -14,6 +14,7 @@ from pathlib import Path
 import changes
 import citations
 import entries
+import records
 import yaml
 from changes import Text
 from entries import Ledger
@@ -22,8 +23,7 @@ from pages import read_pages
 from sentences import Statement
 
 HERE = Path(__file__).resolve().parent
-CITING = ("properties", "histories")
-STATES = ("cited", "open", "contradicted", "repeats", "untestable", entries.UNLABELLED)
+STATES = ("asserted", "unproven", "unconfirmed", "open", "contradicted", "repeats", "untestable", entries.UNLABELLED)
 
 
 def is_api(page: str) -> bool:
@@ -53,12 +53,17 @@ def matching(ledger: Ledger, patterns: list[str]) -> Ledger:
     return {page: ledger[page] for page in ledger if any(fnmatch.fnmatchcase(page, each) for each in patterns)}
 
 
-def read_citations(options: argparse.Namespace) -> citations.Citations:
-    return citations.read([options.ledger.resolve().parent / name for name in CITING])
+def read_citations(options: argparse.Namespace) -> list[citations.Citation]:
+    return citations.read(options.ledger.resolve().parent)
+
+
+def with_coverage(ledger: Ledger, options: argparse.Namespace) -> Ledger:
+    confirmed = records.confirmed_behaviours(options.ledger.resolve().parent / "releases/confirmed.txt")
+    return records.applied(ledger, records.read(options.ledger / "citations.txt"), confirmed)
 
 
 def status(ledger: Ledger, options: argparse.Namespace) -> int:
-    ledger = citations.applied(ledger, read_citations(options))
+    ledger = with_coverage(ledger, options)
     rows: dict[str, collections.Counter[str]] = collections.defaultdict(collections.Counter)
     for page, listed in matching(ledger, options.pages or ["*"]).items():
         row = page if options.pages else "/".join(page.split("/")[:2 if page.startswith("concepts/") else 1])
@@ -72,7 +77,7 @@ def status(ledger: Ledger, options: argparse.Namespace) -> int:
 
 
 def show(ledger: Ledger, options: argparse.Namespace) -> int:
-    ledger = citations.applied(ledger, read_citations(options))
+    ledger = with_coverage(ledger, options)
     texts = {each.id: each.text for statements in read_text(options).values() for each in statements}
     for page, listed in matching(part_with_text(ledger, options), options.pages).items():
         section = None
@@ -91,14 +96,48 @@ def check(ledger: Ledger, options: argparse.Namespace) -> int:
         raise ValueError(f"{options.ledger} has no statements; `update` generates them")
     files = (options.ledger.resolve().parent / "properties/contradictions").glob("*.yaml")
     known = {each["name"] for path in files for each in yaml.safe_load(path.read_text(encoding="utf-8"))}
-    found = entries.mistakes(ledger, known) + citations.mistakes(ledger, read_citations(options))
+    cited = read_citations(options)
+    recorded = records.read(options.ledger / "citations.txt")
+    now = records.current(recorded, cited, set())
+    found = entries.mistakes(ledger, known) + citations.mistakes(ledger, cited) + records.lost(recorded, now)
+    if not found and now != recorded:
+        found.append("the citations of the tests differ from citations.txt; run `ledger.py record`")
     print(*found, f"{sum(map(len, ledger.values()))} statements, {len(found)} mistakes", sep="\n")
     return 1 if found else 0
 
 
+def record(ledger: Ledger, options: argparse.Namespace) -> int:
+    cited = read_citations(options)
+    recorded = records.read(options.ledger / "citations.txt")
+    now = records.current(recorded, cited, records.checked_by_models(options.run))
+    found = citations.mistakes(ledger, cited) + ([] if options.accept_losses else records.lost(recorded, now))
+    if found:
+        print(*found, "Nothing was recorded.", sep="\n")
+        return 1
+    proofs = records.proofs(options.mutants) if options.mutants else {}
+    now |= {key: mutant for key, mutant in proofs.items() if now.get(key) == records.UNPROVEN}
+    records.write(options.ledger / "citations.txt", now)
+    print(f"{len({statement for _, statement in now})} statements have a test.")
+    return 0
+
+
+def corrections(ledger: Ledger, options: argparse.Namespace) -> int:
+    places = {entry.id: f"{page}#{entry.section}".rstrip("#") for page, listed in ledger.items() for entry in listed}
+    found = collections.defaultdict(list)
+    for citation in read_citations(options):
+        if citation.correction:
+            found[citation.behaviour, citation.correction].append(citation.statement)
+    for (behaviour, correction), statements in found.items():
+        print(*(f"{places.get(each, 'unknown')} {each}" for each in statements), f"  correction: {correction}",
+              f"  evidence: kubeproof conform --kubeconfig FILE --id {behaviour}", sep="\n")
+    return 0
+
+
 def compare(ledger: Ledger, options: argparse.Namespace) -> int:
     found = changes.compare(part_with_text(ledger, options), read_text(options))
-    places = read_citations(options)
+    places = collections.defaultdict(list)
+    for citation in read_citations(options):
+        places[citation.statement].append(citation.place)
     counts: collections.Counter[str] = collections.Counter()
     for change in found:
         counts[change.kind] += len(change.new or change.old)
@@ -133,7 +172,13 @@ def parse_arguments() -> argparse.Namespace:
     showing = commands.add_parser("show", parents=[text], help="print statements with their IDs and labels")
     showing.add_argument("pages", nargs="+", metavar="PATTERN")
     showing.add_argument("--state", choices=STATES)
-    commands.add_parser("check", help="find missing labels and broken references")
+    commands.add_parser("check", help="find missing labels, broken references and lost coverage")
+    recording = commands.add_parser("record", help="write the citations of the tests to citations.txt")
+    recording.add_argument("--run", type=Path, action="append", default=[], metavar="DIR",
+                           help="a run of conform, which shows the rules that each model checks")
+    recording.add_argument("--mutants", type=Path, metavar="FILE", help="the runs/mutants.json of `tool mutants`")
+    recording.add_argument("--accept-losses", action="store_true", help="let statements lose their last test")
+    commands.add_parser("corrections", help="list where cases show that the text is wrong")
     commands.add_parser("compare", parents=[text], help="list the statements that are new, changed and gone")
     commands.add_parser("update", parents=[text], help="adopt another version of the text, and keep the labels")
     return parser.parse_args()
@@ -142,12 +187,13 @@ def parse_arguments() -> argparse.Namespace:
 def main() -> int:
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     options = parse_arguments()
-    command = {"status": status, "show": show, "check": check, "compare": compare, "update": update}[options.command]
+    command = {"status": status, "show": show, "check": check, "record": record, "corrections": corrections,
+               "compare": compare, "update": update}[options.command]
     try:
         if not (options.ledger / "sources.yaml").is_file():
             raise ValueError(f"{options.ledger} has no sources.yaml")
         return command(entries.read(options.ledger / "statements"), options)
-    except (ValueError, OSError) as error:
+    except (ValueError, OSError, yaml.YAMLError) as error:
         print(f"ledger.py: {error}", file=sys.stderr)
         return 2
 

@@ -5,6 +5,7 @@ import html
 import re
 from collections.abc import Iterator
 from pathlib import Path
+from typing import NamedTuple
 
 from markdown_it import MarkdownIt
 from markdown_it.token import Token
@@ -20,6 +21,16 @@ WITHOUT_PROSE = re.compile(
 VALUES = {"skew": "VERSION", "param": "VERSION", "relref": "link", "ref": "link"}
 HTML_TAG = re.compile(r"<[^>]*>")
 HTML_BLOCK_END = re.compile(r"</(?:tr|p|li|caption|dd|div|h\d)>", re.IGNORECASE)
+# The kinds of blocks that have statements. A row of a table counts as one paragraph.
+PROSE = ("paragraph", "item", "row")
+
+
+class Block(NamedTuple):
+    kind: str  # one of PROSE, "code", or the tag of a heading
+    section: str
+    line: int
+    text: str
+    depth: int = 0  # the number of lists around it
 
 
 def _expanded(shortcode: re.Match[str]) -> str:
@@ -71,46 +82,58 @@ def _html_paragraphs(block: str) -> Iterator[tuple[int, str]]:
         line += part.count("\n")
 
 
-def _paragraphs(markdown: str) -> Iterator[Sentence]:
-    """A row of a table counts as one paragraph. Headings and blocks of code are no statements."""
+def blocks(markdown: str) -> Iterator[Block]:
     markdown = INLINE_CODE.sub(lambda code: f"`{code[1]}`", markdown)
     prose = SHORTCODE.sub(_expanded, _blanked(WITHOUT_PROSE, markdown))
     tokens = MarkdownIt("commonmark").enable("table").parse(prose)
-    section, line = "", 0
+    section, line, depth, paragraph = "", 0, 0, "paragraph"
     cells: list[str] = []
     for before, token in zip([None, *tokens], tokens):
         line = token.map[0] + 1 if token.map else line
         parent = before.type if before and token.type == "inline" else ""
-        if parent == "heading_open":
+        if token.tag == "li":
+            depth, paragraph = depth + token.nesting, "item" if token.nesting > 0 else "paragraph"
+        elif before and parent == "heading_open":
             section = _anchor(_plain(token))
+            yield Block(before.tag, section, line, _plain(token))
         elif parent == "paragraph_open":
-            yield Sentence(section, line, _plain(token))
+            yield Block(paragraph, section, line, _plain(token), depth)
+            paragraph = "paragraph"
         elif parent == "td_open":
             cells.append(_plain(token))
         elif token.type == "tr_close":
-            yield Sentence(section, line, " | ".join(cells))
+            yield Block("row", section, line, " | ".join(cells), depth)
             cells = []
         elif token.type == "html_block":
-            yield from (Sentence(section, line + below, text) for below, text in _html_paragraphs(token.content))
+            yield from (Block("row", section, line + below, text, depth)
+                        for below, text in _html_paragraphs(token.content))
+        elif token.type in ("fence", "code_block"):
+            yield Block("code", section, line, token.content, depth)
 
 
 def statements_of_page(name: str, markdown: str) -> list[Statement]:
-    return identified((name, Sentence(paragraph.section, paragraph.line + below, text))
-                      for paragraph in _paragraphs(markdown) for below, text in split(paragraph.text))
+    return identified((name, Sentence(block.section, block.line + below, text))
+                      for block in blocks(markdown) if block.kind in PROSE for below, text in split(block.text))
 
 
-def read_pages(website: Path, patterns: list[str]) -> dict[str, list[Statement]]:
-    """Returns the statements of each page that matches a pattern, by its path below https://kubernetes.io/docs/."""
+def page_files(website: Path, patterns: list[str]) -> dict[str, Path]:
+    """Returns the file of each page that matches a pattern, by its path below https://kubernetes.io/docs/."""
     root = website / "content/en/docs"
     if not root.is_dir():
         raise ValueError(f"{website} is not a checkout of the website, because it has no directory content/en/docs")
-    pages = {}
-    for path in sorted(root.rglob("*.md")):
-        name = re.sub(r"(/_?index)?\.md$", "", path.relative_to(root).as_posix())
-        if not any(fnmatch.fnmatchcase(name, pattern) for pattern in patterns):
-            continue
-        try:
-            pages[name] = statements_of_page(name, path.read_text(encoding="utf-8-sig"))
-        except UnicodeDecodeError as error:
-            raise ValueError(f"{path} is not in UTF-8") from error
+    files = {re.sub(r"(/_?index)?\.md$", "", path.relative_to(root).as_posix()): path
+             for path in sorted(root.rglob("*.md"))}
+    return {name: files[name] for name in files if any(fnmatch.fnmatchcase(name, pattern) for pattern in patterns)}
+
+
+def read_markdown(path: Path) -> str:
+    try:
+        return path.read_text(encoding="utf-8-sig")
+    except UnicodeDecodeError as error:
+        raise ValueError(f"{path} is not in UTF-8") from error
+
+
+def read_pages(website: Path, patterns: list[str]) -> dict[str, list[Statement]]:
+    files = page_files(website, patterns)
+    pages = {name: statements_of_page(name, read_markdown(path)) for name, path in files.items()}
     return {name: statements for name, statements in pages.items() if statements}

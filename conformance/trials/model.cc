@@ -221,6 +221,7 @@ class ModelRun {
     exploration.counterexample = CounterexampleOf(
         message + "\nserver: " + cluster_.ServerIdentity() + "\ninput: " + api::ToJson(failure_->input.value()),
         failure_->writes);
+    t_.Cite(violation.rule.statements);
     t_.Adopt(failure_->steps, failure_->creations);
     throw TestEnd{TestEnd::Kind::kFailed, message, failure_->reason};
   }

@@ -41,7 +41,7 @@ void Trial::Equal(const Rule& rule, std::string_view what, const Value& actual, 
 
 void Trial::OneOf(const Rule& rule, std::string_view what, const Value& actual, const std::vector<Value>& allowed,
                   std::string_view contradiction) {
-  ++checks_;
+  Count(rule);
   if (std::ranges::count(allowed, actual) > 0) return;
   std::vector<std::string> names;
   for (const Value& each : allowed) names.push_back(Shown(each));
@@ -51,7 +51,7 @@ void Trial::OneOf(const Rule& rule, std::string_view what, const Value& actual, 
 
 void Trial::InRange(const Rule& rule, std::string_view what, int64_t actual, int64_t least, int64_t most,
                     std::string_view contradiction) {
-  ++checks_;
+  Count(rule);
   if (least <= actual && actual <= most) return;
   throw Violation{rule, std::string(what),
                   actual < least ? "at least " + std::to_string(least) : "at most " + std::to_string(most),
@@ -75,7 +75,12 @@ void Trial::Becomes(const Rule& rule, std::string_view what, FunctionRef<Value()
         rule, std::string(what), Shown(expected), Shown(last), std::string(contradiction ? contradiction(last) : ""),
         true};
   }
+  Count(rule);
+}
+
+void Trial::Count(const Rule& rule) {
   ++checks_;
+  Cite(rule.statements);
 }
 
 void Trial::DeleteObjects() {

@@ -67,6 +67,8 @@ class Trial : public Context {
   int64_t checks() const { return checks_; }
 
  private:
+  void Count(const Rule& rule);
+
   size_t lane_;
   std::string prefix_;
   std::set<std::string> outcomes_;

@@ -99,6 +99,38 @@
     }));
   }
 
+  // --- The documentation ---
+  const STANDINGS = [["fails", "fail", "fail"], ["contradicted", "expected-failure", "are known not to hold"], ["holds", "pass", "hold"],
+    ["unproven", "unproven", "passed unproven checks"], ["not-applicable", "not-applicable", "do not apply"],
+    ["not-run", "skipped", "were not checked"], ["no-test", "inconclusive", "have no test"]];
+
+  function documentation() {
+    if (!run.documentation) return [];
+    const total = (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
+    const standings = (counts) => h("div", {class: "bar", "aria-hidden": "true"}, STANDINGS.filter(([name]) => counts[name])
+      .map(([name, style, words]) => h("i", {class: style, style: "flex:" + counts[name], title: `${words}: ${counts[name]}`})));
+    const figure = (counts) => counts.fails ? h("em", {class: "bad"}, counts.fails + " failed") : h("em", {}, `${counts.holds || 0} of ${total(counts)} hold`);
+    const pageRow = ({page, counts, failed}, group) => h("div", {class: "page"},
+      h(page.startsWith("api/") ? "span" : "a", {href: `https://kubernetes.io/docs/${page}/#${failed ? failed[0].section : ""}`, rel: "noopener noreferrer", target: "_blank"},
+        page.slice(group.length + 1) || "overview"), standings(counts), figure(counts));
+    const groups = new Map();
+    for (const each of run.documentation.pages) {
+      const group = each.page.split("/").slice(0, 2).join("/");
+      groups.set(group, [...groups.get(group) || [], each]);
+    }
+    const groupRows = [...groups].map(([group, pages]) => {
+      const counts = {};
+      for (const each of pages) for (const [name, count] of Object.entries(each.counts)) counts[name] = (counts[name] || 0) + count;
+      return h("details", {open: groups.size === 1 || counts.fails ? "" : null},
+        h("summary", {class: "page"}, h("b", {}, group), standings(counts), figure(counts)), h("div", {class: "pages"}, pages.map((each) => pageRow(each, group))));
+    });
+    const counts = run.documentation.counts;
+    return [section("Documentation", "The testable statements of each page and API type.", "documentation"),
+      h("div", {class: "list"}, h("details", {class: "documentation", open: groups.size === 1 ? "" : null},
+        h("summary", {class: "page"}, legend(STANDINGS.filter(([name]) => counts[name]).map(([name, style, words]) => [style, `${counts[name]} ${words}`])),
+          standings(counts), h("em", {class: "link"}, "By page")), groupRows))];
+  }
+
   // --- One result ---
   const part = (title, content) => [h("h3", {}, title), content];
 
@@ -253,6 +285,7 @@
     pageHeader(),
     verdict(),
     ...(new Set(all.map((b) => b.area)).size > 1 ? [section("Areas", "Select an area to filter the list."), areas()] : []),
+    ...documentation(),
     h("div", {class: "filters"}, search,
       run.backends.length > 1 ? run.backends.map((name) => toggle(filter.backends, name, {class: "chip plain"}, name)) : null,
       shown, clear),

@@ -10,10 +10,10 @@ using Modes = std::vector<Flags::Exceptions>;
 
 void AddStoreModes(const ClusterShape& shape, Modes& modes) {
   const bool is_running = shape.etcd.given();
-  modes.push_back(
-      {.name = is_running ? "with --etcd-endpoints" : "with --etcd",
-       .ignores = {"nodes", "emulated-version", "ip-family", "tls", "log-level", "strict"},
-       .refuses = {"experiment", "etcd-servers", "apiservers", "real-containers", "image", "docker-config"}});
+  modes.push_back({.name = is_running ? "with --etcd-endpoints" : "with --etcd",
+                   .ignores = {"nodes", "emulated-version", "ip-family", "tls", "log-level", "strict"},
+                   .refuses = {"experiment", "etcd-servers", "apiservers", "real-containers", "image", "docker-config",
+                               "page", "complete"}});
   modes.back().ignores.emplace_back(is_running ? "members" : "allow-disruptive");
 }
 
@@ -69,7 +69,7 @@ void AddActionModes(const ConformOptions& options, Modes& modes) {
   if (options.shape.quick) {
     modes.push_back({.name = "with --quick",
                      .ignores = {"slow", "allow-disruptive", "strict"},
-                     .refuses = {"id", "rerun-failed", "worlds", "for"}});
+                     .refuses = {"id", "page", "complete", "rerun-failed", "worlds", "for"}});
   }
   if (!options.worlds.empty())
     modes.push_back({.name = "with --worlds", .ignores = {"seed", "seeds"}, .refuses = {"for"}});
@@ -84,11 +84,18 @@ Status CheckModes(const Flags& flags, const ConformOptions& options) {
                             .refuses = {"dry-run", "list", "print-rbac"}});
   }
   if (options.print_rbac) {
-    return flags.CheckMode(
-        {.name = "with --print-rbac",
-         .uses = {"print-rbac", "backend", "id", "area", "basis", "only", "skip", "profile", "rerun-failed", "worlds",
-                  "shard", "quick", "slow", "allow-disruptive", "faults", "require-add-ons", "image", "docker-config"},
-         .refuses = {"dry-run", "list"}});
+    return flags.CheckMode({.name = "with --print-rbac",
+                            .uses = {"print-rbac",   "backend",
+                                     "id",           "area",
+                                     "basis",        "page",
+                                     "complete",     "only",
+                                     "skip",         "profile",
+                                     "rerun-failed", "worlds",
+                                     "shard",        "quick",
+                                     "slow",         "allow-disruptive",
+                                     "faults",       "require-add-ons",
+                                     "image",        "docker-config"},
+                            .refuses = {"dry-run", "list"}});
   }
   Modes modes;
   AddBackendModes(options, modes);

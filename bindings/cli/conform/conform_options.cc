@@ -60,6 +60,8 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.List("skip", &options.selection.skip);
   flags.List("area", &options.selection.areas);
   flags.List("basis", &options.selection.bases);
+  flags.List("page", &options.selection.pages);
+  flags.Boolean("complete", &options.selection.is_complete);
   flags.List("id", &options.selection.ids);
   flags.Text("profile", &options.selection.profile);
   flags.OptionalText("rerun-failed", "runs/latest", &texts.rerun);

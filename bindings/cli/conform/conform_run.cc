@@ -23,6 +23,7 @@
 #include "conformance/engine/release_survey.h"
 #include "conformance/engine/retries.h"
 #include "conformance/engine/run_evidence.h"
+#include "conformance/engine/statement_results.h"
 #include "conformance/guest/guest_run.h"
 #include "conformance/known_deviations.h"
 #include "conformance/note.h"
@@ -219,8 +220,11 @@ class ConformRun {
     {
       const Watchdog::Pause pause;
       run = Judged(std::move(run_));
+      AddDocumentation(options_.selection, run);
       run.findings = ConformanceFindings(run, report_.directory());
       PrintSummary(run, hosts_, faults_, tls_worlds_);
+      if (CoversWholePages(options_.selection))
+        std::printf("documentation: %s\n", reports::Describe(run.documentation.counts).c_str());
       // The clean-up may take long, and the job may be killed meanwhile.
       if (MayLeaveObjects()) (void)WriteRun(report_.directory(), run);
       SetLastWords(run);
@@ -416,6 +420,7 @@ class ConformRun {
     const bool has_failed = result.outcome == Outcome::kFail;
     conformance::ApplyDeviations(expected_, run_.started, result);
     if (release != nullptr && has_failed) release->Reconsider(result);
+    ExcuseUndocumented(options_.selection, result);
     if (release != nullptr && result.outcome == Outcome::kNotApplicable)
       left_out_late_.push_back(
           {.id = result.id, .message = result.message, .reason = result.reason, .lacking = result.lacking});
@@ -440,7 +445,11 @@ class ConformRun {
 
   // A campaign's passes beyond a behaviour's first say nothing new, and would make files that nobody can open.
   void Trim(reports::TestResult& result) {
-    if (result.outcome != Outcome::kPass || told_.insert({result.id, result.backend}).second) return;
+    if (result.outcome != Outcome::kPass) return;
+    const auto [told, is_first] = told_.try_emplace({result.id, result.backend});
+    std::set<std::string>& statements = told->second;
+    std::erase_if(result.statements, [&](const std::string& id) { return !statements.insert(id).second; });
+    if (is_first) return;
     result.steps.clear();
     result.timeline.clear();
   }
@@ -468,7 +477,8 @@ class ConformRun {
   RunEvidence evidence_{options_.shape};
   int tls_worlds_ = 0;
   std::vector<conformance::KnownDeviation> expected_;
-  std::set<std::pair<std::string, std::string>> told_;  // behaviours and back ends with a pass told in full
+  // The behaviours and backends with a pass told in full, and the statements that their passes have checked.
+  std::map<std::pair<std::string, std::string>, std::set<std::string>> told_;
 };
 
 }  // namespace

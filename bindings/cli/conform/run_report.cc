@@ -70,6 +70,7 @@ reports::RunRecord Abridged(const reports::RunRecord& run) {
     } else if (result.outcome == reports::Outcome::kPass) {
       result.steps.clear();
       result.timeline.clear();
+      result.statements.clear();
     }
   }
   std::erase_if(copy.behaviours, [&](const reports::BehaviourNote& note) { return !failed.contains(note.id); });

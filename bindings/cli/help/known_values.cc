@@ -11,6 +11,7 @@
 #include "chaos/faults/random_faults.h"
 #include "chaos/mutants.h"
 #include "conformance/catalogue.h"
+#include "conformance/statements.h"
 #include "fixtures/injection/faults/fault.h"
 #include "fixtures/injection/faults/fault_table.h"
 #include "fixtures/scenarios/scenario.h"
@@ -50,6 +51,12 @@ Candidates Areas() {
 Candidates Bases() {
   Candidates candidates;
   for (const conformance::Basis basis : conformance::kBases) candidates.push_back({std::string(BasisName(basis)), ""});
+  return candidates;
+}
+
+Candidates Pages() {
+  Candidates candidates;
+  for (const auto& [page, statements] : conformance::Ledger::Builtin().pages()) candidates.push_back({page, ""});
   return candidates;
 }
 
@@ -130,6 +137,7 @@ std::vector<Candidate> KnownValues(std::string_view list) {
   static const std::map<std::string_view, Candidates (*)()> kLists = {
       {"areas", Areas},
       {"bases", Bases},
+      {"pages", Pages},
       {"behaviours", Behaviours},
       {"benchmarks", Benchmarks},
       {"checkers", Checkers},

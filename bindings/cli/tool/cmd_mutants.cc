@@ -106,11 +106,13 @@ int RunMutants(int argc, char** argv) {
   flags.Integer("jobs", &options.jobs);
   flags.Boolean("full", &options.full);
   flags.Boolean("likely", &options.likely);
+  flags.Boolean("statements", &options.statements);
   flags.Boolean("crashes", &options.crashes);
   if (Status status = flags.Parse(argc, argv); !status.ok()) {
     return Complain(kUsage, status.message());
   }
   if (!output.empty() && output != "json") return Complain(kUsage, "-o: expected json");
+  if (options.statements && options.likely) return Complain(kUsage, "--statements cannot be used with --likely");
   if (options.seeds < 1 || options.jobs < 1) return Complain(kUsage, "--seeds and --jobs must be at least 1");
   std::vector<chaos::Mutant> mutants = chaos::BuiltinMutants();
   for (const std::string& name : names) {

@@ -173,6 +173,10 @@ BEHAVIOUR("api/webhook/rules-match-by-every-field") {
                              .With("objectSelector", selector));
   }
   Configure(t, WebhookKind::kValidating, hooks);
+  t.Cite(
+      "0c95ffa889 0eef2b303f 161787a2d1 1de946c03f 2027d63771 337cb17c68 35c769d185 3b8dd313dc 519d99f17a 5e00db2798 "
+      "7090191ee6 833d91f1d9 ab4b57e008 b3a32f8d1e bcc7912e83 d904dc10b4 e61881832a eb1c1fef03 ee696e3985 f1dca0d652 "
+      "fae6af3667 fb21a80bc6");
   CheckRuleCases(t, kRuleCases);
 }
 
@@ -183,6 +187,7 @@ BEHAVIOUR("api/policy/rules-match-by-every-field") {
                    .With({"matchConstraints", "objectSelector"}, selector)
                    .With({"matchConstraints", "resourceRules"}, ServiceRules(kRuleCases[i].fields)));
   }
+  t.Cite("1b85364e5e 3fa783f8d4 a676083181 b2b4d13801");
   CheckRuleCases(t, kRuleCases);
 }
 
@@ -214,6 +219,7 @@ BEHAVIOUR("api/policy/checks-every-write-method") {
       messageExpression: "request.operation + (oldObject == null ? '-of-nothing' : '-of-old')"}]})yaml");
   Enforce(t, policy.With({"matchConstraints", "resourceRules"}, ServiceRules("{resources: [configmaps]}")));
   AwaitDenied(t, "{}", "CREATE");
+  t.Cite("da4f1f36b7");
   t.Once([&] {
     WriteWithEachMethod(t, [&](const Context::ApiResult& result, std::string_view operation) {
       t.ExpectErrorWithOwnText(result, 422, "Invalid", operation == "CREATE" ? "CREATE-of-nothing" : "UPDATE-of-old");
@@ -223,6 +229,7 @@ BEHAVIOUR("api/policy/checks-every-write-method") {
       t.Expect(denied.text.find("DELETE-of-old") != std::string::npos, "the policy denies it: " + denied.text);
     }
   });
+  t.EndCitation();
   t.MustGet(kConfigMaps, "old");
 }
 
@@ -252,6 +259,7 @@ BEHAVIOUR("api/webhook/is-reinvoked-once-and-only-after-a-change") {
   Configure(t, WebhookKind::kMutating,
             Arr({CheckedHook(first, "z").With("reinvocationPolicy", "IfNeeded"), CheckedHook(second, "y"),
                  CheckedHook(third, "x").With("reinvocationPolicy", "IfNeeded")}));
+  t.Cite("35ea30b4c6 4f3456f3a8 7d18938a1c 8ec4ecc1ed e450613f0d e9f649a1b7 f9bce32f3f");
   for (const auto& [quiet, calls] : {std::pair("none", "abcac"), {"bc", "a"}, {"c", "aba"}, {"a", "bc"}}) {
     const Value changed = AwaitChange(t, CheckedMap("{}").With({"data", "quiet"}, quiet));
     t.ExpectEq(changed["data"]["calls"], calls, std::string("the mutations if these webhooks make none: ") + quiet);
@@ -268,10 +276,14 @@ BEHAVIOUR("api/webhook/a-denial-is-never-ignored") {
            CheckedHook(allowing, "after")});
   for (const WebhookKind kind : {WebhookKind::kValidating, WebhookKind::kMutating}) {
     const std::string name = Configure(t, kind, hooks);
+    t.Cite("8bcf943729 a6896418dc e9f1c9e80e");
     t.ExpectEq(AwaitDenied(t, "{}", "", "without explanation"), 400, "the default code");
+    t.Cite("a6896418dc");
     t.ExpectEq(AwaitDenied(t, "{status: '{code: 200, reason: Why}'}", "Why", "request: "), 400, "the code for 200");
+    t.Cite("3f77da99e2 a6896418dc");
     t.ExpectEq(AwaitDenied(t, "{status: '{code: 402, reason: Why, message: pay}'}", "pay", "request: "), 402,
                "the code");
+    t.EndCitation();
     t.MustDelete(kind == WebhookKind::kMutating ? client::kMutatingWebhookConfigurations
                                                 : client::kValidatingWebhookConfigurations,
                  name);
@@ -287,9 +299,12 @@ BEHAVIOUR("api/webhook/a-false-condition-outweighs-an-error") {
     return CheckedHook(server, key).With("matchConditions", conditions).With("failurePolicy", failure_policy);
   };
   Configure(t, WebhookKind::kValidating, Arr({hook("lenient", "Ignore"), hook("strict", "Fail")}));
+  t.Cite("02359743a6 31f87be9c0 41b5ab19d4 9a4868e7bb");
   AwaitDenied(t, "{first: x, lenient: x}", "lenient.example.com");
   AwaitDenied(t, "{first: x, strict: x}", "strict.example.com");
+  t.Cite("02359743a6 0e68b281cc 41b5ab19d4 9a4868e7bb");
   AwaitDenied(t, "{strict: x}", "", "no such key: first");
+  t.Cite("02359743a6 03711cd29f 41b5ab19d4 56578d5d95 9a4868e7bb e7fa5a3dea f63a8567cf");
   for (const char* data : {"{first: x}", "{first: z, strict: x}", "{other: x}", "{lenient: x}"}) AwaitAdmitted(t, data);
 }
 
@@ -299,8 +314,10 @@ BEHAVIOUR("api/policy/a-false-condition-outweighs-an-error") {
                                   Obj({{"name", "second"}, {"expression", "'" + key + "' in object.data"}})});
     Enforce(t, LocalPolicy(t, kDenyAll).With("matchConditions", conditions).With("failurePolicy", key));
   }
+  t.Cite("2336e87ee7 498b3c4eb9 4a42c7cd0a");
   for (const char* data : {"{first: x, Ignore: x}", "{first: x, Fail: x}"})
     AwaitDenied(t, data, "", "failed expression");
+  t.Cite("2336e87ee7 498b3c4eb9 4a42c7cd0a 71e6f8d0ed");
   AwaitDenied(t, "{Fail: x}", "", "no such key: first");
   for (const char* data : {"{first: x}", "{first: z, Fail: x}", "{other: x}", "{Ignore: x}"}) AwaitAdmitted(t, data);
 }
@@ -315,11 +332,15 @@ BEHAVIOUR("api/policy/messages-fall-back-in-order") {
     - {expression: '!has(object.data.a)', messageExpression: variables.text, message: static}
     - {expression: '!has(object.data.b)', reason: RequestEntityTooLarge}
   )"));
+  t.Cite("5c1b814048 c5183556ef f6406bbe68");
   AwaitDenied(t, "{a: x, text: computed}", "computed", "request: ");
+  t.Cite("257bdb8669 c9f78f9328");
   for (const char* data : {"{a: x}", "{a: x, text: ' '}", R"({a: x, text: "two\nlines"})", "{a: x, b: x}"}) {
     t.ExpectEq(AwaitDenied(t, data, "static", "request: "), 422, "the default code");
   }
+  t.Cite("257bdb8669 6b457b7d06 7d8908b2bb");
   t.ExpectEq(AwaitDenied(t, "{b: x}", "", "failed expression: !has(object.data.b)"), 413, "the code of the reason");
+  t.Cite("6b457b7d06 7d8908b2bb");
   AwaitAdmitted(t, "{c: x}");
 }
 
@@ -338,6 +359,7 @@ BEHAVIOUR("api/policy/edits-replace-the-old-effect") {
               Parsed("{spec: {validationActions: [Warn]}}"));
   AwaitAdmitted(t, "{b: x}");
   t.MustPatch(client::kNamespaces, t.ns(), PatchType::kMerge, Parsed("{metadata: {labels: {tier: strict}}}"));
+  t.Cite("f9d469d3b5");
   AwaitDenied(t, "{b: x}", name + "-2");
   t.Step("delete the policy, and keep its bindings");
   t.MustDelete(kValidatingAdmissionPolicies, name);
@@ -355,16 +377,21 @@ BEHAVIOUR("api/policy/checks-every-selected-parameter") {
                            .With("paramKind", Obj({{"apiVersion", kind.resource.GroupVersion()}, {"kind", "Thing"}}));
   const std::string name =
       Enforce(t, policy, Parsed("{paramRef: {selector: {matchLabels: {app: web}}, parameterNotFoundAction: Deny}}"));
+  t.Cite("46115a144f");
   for (const char* data : {"{a: x}", "{b: x}"}) AwaitDenied(t, data, "", "failed expression");
   AwaitAdmitted(t, "{foreign: x, unlabelled: x}");
+  t.EndCitation();
   for (const char* each : {"a", "b"}) t.MustDelete(kind.resource, each);
+  t.Cite("b1ca386490 d524539491");
   AwaitDenied(t, "{c: x}", "", "no params found");
+  t.Cite("b1ca386490");
   const auto refer = [&](const char* field, const std::string& value) {
     t.MustPatch(kValidatingAdmissionPolicyBindings, name, PatchType::kMerge,
                 Obj({}).With({"spec", "paramRef", field}, value));
   };
   refer("parameterNotFoundAction", "Allow");
   AwaitAdmitted(t, "{a: x}");
+  t.Cite("9168d0d2dd");
   refer("namespace", other);
   AwaitDenied(t, "{foreign: x}", "", "failed expression");
 }

@@ -74,6 +74,7 @@ BEHAVIOUR("api/aggregation/passes-requests-on") {
   const std::string path = dreams.path() + "/namespaces/" + t.ns() + "/dreams";
   dreams.Serve(path, Always(207, {{"x-of", "dreams"}, {"content-type", "text/plain"}}, "as it is"));
   dreams.Install();
+  t.Cite("0e1a23bcdd 1542f29fa9 229af2410b 4358a4c786 6d7d6fb95c ba4c45ce3e baf088e0a8 c4c31fa0ab");
   t.Once([&] {
     for (const char* method : {"GET", "POST", "PUT", "PATCH", "DELETE"}) {
       t.Step(method);
@@ -96,15 +97,19 @@ BEHAVIOUR("api/aggregation/names-the-user") {
   dreams.Install();
   const std::string user = NewUser(t);
   Grant(t, user, "dreamer", Arr({Rule({"list"}, {dreams.group()}, {"dreams"})}));
+  t.Cite("c48a33d5c1");
   t.Eventually("the user may list dreams", [&] {
     int status = 0;
     t.As({.user = user, .groups = {"dreamers", "sleepers"}}, [&] { status = Send(t, "GET", path).status; });
     return status == 200;
   });
+  t.Cite("a7eafb952f c48a33d5c1 d5e1c5bdbe");
   const transport::HttpRequest& request = dreams.Last(path);
   t.ExpectEq(request.headers.Get("x-remote-user"), user, "X-Remote-User");
   t.ExpectEq(Joined(request.headers.All("x-remote-group")), "dreamers sleepers system:authenticated", "X-Remote-Group");
+  t.Cite("7d7a0bce54 c48a33d5c1");
   t.Expect(!request.peer.common_name.empty(), "the API server shows a certificate of the authority in kube-system");
+  t.Cite("c48a33d5c1");
   t.Expect(!request.headers.Has("authorization") && !request.headers.Has("impersonate-user"),
            "the user's own credentials stay with the API server");
   t.Step("ask for what the user may not have");
@@ -121,6 +126,7 @@ BEHAVIOUR("api/aggregation/passes-a-stream-on-as-it-comes") {
   });
   dreams.Install();
   const client::Resource resource{dreams.group(), "v1", "dreams", false};
+  t.Cite("380dfb06d1");
   t.Once([&] {
     // With a version, so that no list comes first, which this server would never end.
     auto watch = t.Watch(resource, {.resource_version = "1"});
@@ -135,6 +141,7 @@ BEHAVIOUR("api/aggregation/passes-a-stream-on-as-it-comes") {
     stream->End();
     t.Eventually("the watch ends with the stream", [&] { return watch->ended(); });
   });
+  t.EndCitation();
   stream.reset();
 }
 
@@ -277,10 +284,12 @@ BEHAVIOUR("api/aggregation/verifies-the-server-behind") {
     const std::string reason = ConditionOf(now, "Available")["reason"].str();
     return reason == "FailedDiscoveryCheck" || reason == "Passed";
   });
+  t.Cite("82e87105da");
   t.Once([&] {
     t.Eventually("the API is known", [&] { return Send(t, "GET", path).status != 404; });
     t.Always("requests get 503", [&] { return Send(t, "GET", path).status == 503; });
   });
+  t.Cite("8d6f49838d");
   t.MustPatch(kAPIServices, dreams.name(), PatchType::kMerge,
               Obj({{"spec", Obj({{"caBundle", nullptr}, {"insecureSkipTLSVerify", true}})}}));
   dreams.AwaitCondition("True", "Passed");
@@ -304,9 +313,11 @@ BEHAVIOUR("api/aggregation/is-in-all-documents") {
                                        {"definitions", Obj({{"test.Dream", Obj({{"type", "object"}})}})}}))));
   dreams.Install();
   t.Step("the lists of groups and resources");
+  t.Cite("19af302f6c da41f737ed");
   PlaceOf(t, GroupsIn(MustSend(t, "GET", "/apis", 200).body), dreams.group());
   t.ExpectEq(MustSend(t, "GET", "/apis/" + dreams.group(), 200).body.At({"preferredVersion", "version"}), "v1",
              "preferred");
+  t.EndCitation();
   const Value found = AwaitFreshness(t, dreams.group(), "Current");
   const Value& resource = found["resources"][0];
   t.ExpectEq(resource["resource"], "dreams", "resource");
@@ -314,15 +325,18 @@ BEHAVIOUR("api/aggregation/is-in-all-documents") {
   t.ExpectEq(resource["responseKind"]["kind"], "Dream", "its kind");
   t.ExpectEq(resource["subresources"][0]["subresource"], "status", "subresource");
   t.Step("OpenAPI");
+  t.Cite("431efc8b1c");
   t.Eventually("the index of OpenAPI 3 has the group", [&] {
     return MustSend(t, "GET", "/openapi/v3", 200).body["paths"][key]["serverRelativeURL"] == link["serverRelativeURL"];
   });
   t.ExpectEq(MustSend(t, "GET", link["serverRelativeURL"].str(), 200).body["openapi"], "3.0.0", "its document");
+  t.Cite("5ed2a6dc63 8ee5731ff4");
   t.Eventually("the document of OpenAPI 2 has its paths and what they use", [&] {
     const Value whole = MustSend(t, "GET", "/openapi/v2", 200).body;
     return whole["paths"][path] == reference && whole["definitions"].Has("test.Dream") &&
            whole["paths"].Has("/apis/apps/v1/deployments");
   });
+  t.EndCitation();
   t.Step("the APIService goes");
   t.MustDelete(kAPIServices, dreams.name());
   t.Eventually("the group is in no list any more", [&] {
@@ -356,8 +370,11 @@ BEHAVIOUR("api/aggregation/priorities-give-the-order") {
   });
   t.ExpectEq(names[0], "apiregistration.k8s.io", "the first group");
   t.Expect(PlaceOf(t, names, "apps") < PlaceOf(t, names, "batch"), "built-in groups have an order, too");
+  t.Cite("9c2c9e85df");
   t.Expect(PlaceOf(t, names, high) < PlaceOf(t, names, same), "equal groups go by their names");
+  t.Cite("421c274f9a 6208ad5242 c7aada1d38 d5c89a3e69");
   t.Expect(PlaceOf(t, names, same) < PlaceOf(t, names, low), "the higher is in front");
+  t.Cite("266fc33c5b 583ffc08b6 61fba996c5 9a4aa08c50 bf49de0c8d ce1d934e11 d32b3dca41 db40e7f693");
   t.Eventually("the version with the highest place is preferred, and equal ones go by their names", [&] {
     std::string versions;
     const Value group = MustSend(t, "GET", "/apis/" + same, 200).body;
@@ -372,7 +389,9 @@ BEHAVIOUR("api/aggregation/lists-what-the-server-has-itself") {
     const Value& condition = ConditionOf(api, "Available");
     t.ExpectEq(condition["status"], "True", "Available");
     t.ExpectEq(condition["reason"], "Local", "reason");
+    t.Cite("639490a52c bef0c29845");
     t.ExpectEq(api["metadata"]["labels"]["kube-aggregator.kubernetes.io/automanaged"], "onstart", "label");
+    t.EndCitation();
   }
   t.Step("define a kind");
   const std::string group = t.UniqueName("own") + ".example.com";
@@ -386,12 +405,17 @@ BEHAVIOUR("api/aggregation/lists-what-the-server-has-itself") {
   const auto is_managed = [](const Value& api) {
     return api["metadata"]["labels"]["kube-aggregator.kubernetes.io/automanaged"] == Value("true");
   };
+  t.Cite("639490a52c bef0c29845");
   const Value made = t.EventuallyObject(kAPIServices, "v1." + group, "it has a label", is_managed);
+  t.EndCitation();
   t.Step("delete its APIService, which returns");
+  t.Cite("98ae5b0abb");
   t.MustDelete(kAPIServices, "v1." + group);
   t.EventuallyObject(kAPIServices, "v1." + group, "it is another one",
                      [&](const Value& api) { return UidOf(api) != UidOf(made); });
+  t.EndCitation();
   t.Step("delete the definition");
+  t.Cite("8d3b829f09");
   t.MustDelete(kCustomResourceDefinitions, "dreams." + group);
   t.EventuallyGone(kAPIServices, "v1." + group);
 }

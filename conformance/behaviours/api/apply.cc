@@ -59,6 +59,7 @@ BEHAVIOUR("api/apply/creates-what-is-missing") {
   const std::string target = PathTo(t, kConfigMaps, "a") + "?fieldManager=ann";
   ExchangeOptions options{.content_type = "application/apply-patch+yaml",
                           .body = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: '1'}\n"};
+  t.Cite("309c29cea6 8c22f419bd a3b59175a6");
   t.Once([&] {
     MustSend(t, "PATCH", target, 201, options);
     options.body = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: '2'}\n";
@@ -85,10 +86,12 @@ BEHAVIOUR("api/apply/needs-a-manager") {
 }
 
 BEHAVIOUR("api/apply/removes-what-is-no-longer-applied") {
+  t.Cite("309c29cea6 77b06e9e04 e09968db1b");
   MustApply(t, kConfigMaps, Config("a", {{"both", "1"}, {"mine", "1"}}), "ann");
   MustApply(t, kConfigMaps, Config("a", {{"both", "1"}, {"other", "1"}}), "bob");
   const Value left = MustApply(t, kConfigMaps, Config("a", {}), "ann");
   t.ExpectEq(left["data"], Obj({{"both", "1"}, {"other", "1"}}), "what another manager applies");
+  t.EndCitation();
   t.Step("all labels");
   MustApply(t, kConfigMaps, WithLabels(Config("b", {}), Obj({{"x", "y"}})), "ann");
   t.Expect(!MustApply(t, kConfigMaps, Config("b", {}), "ann")["metadata"]["labels"].Has("x"), "the label is removed");
@@ -128,6 +131,7 @@ BEHAVIOUR("api/apply/other-writes-take-fields") {
       t.Must(t.Patch(kConfigMaps, "a", PatchType::kMerge, patch, "", {.field_manager = "carl"}), "patch by carl");
   const Value taken = Obj({{"f:data", Obj({{"f:taken", Value::EmptyObject()}})}});
   t.ExpectEq(FieldsBy(patched, "carl", "Update"), taken, "carl's fields");
+  t.Cite("fef5fe78be");
   t.ExpectEq(FieldsBy(patched, "ann", "Apply"), Obj({{"f:data", Obj({{"f:kept", Value::EmptyObject()}})}}),
              "ann's fields");
   const api::ApiResult<Value> refused = Apply(t, kConfigMaps, Config("a", {{"kept", "1"}, {"taken", "1"}}), "ann");

@@ -184,6 +184,7 @@ BEHAVIOUR("api/audit/names-who-is-impersonated") {
   fixtures::Identity identity = Recorded(AuditReceiver::kMetadata);
   identity.acts_as = NewUser(t);
   identity.acts_as_groups = {"others"};
+  t.Cite("26ae06dd7e");
   t.Once([&] {
     t.As(identity, [&] {
       const Value event = EventsOf(t, *receiver, MustSend(t, "GET", "/version", 200)).back();
@@ -237,6 +238,7 @@ BEHAVIOUR("api/audit/has-what-pod-standards-say") {
   const Value notes = LastEvent(t, *receiver, AuditReceiver::kMetadata, "POST",
                                 PathTo(t, client::kPods) + "?dryRun=All", Json(Pod("a")))["annotations"];
   t.ExpectEq(notes[prefix + "enforce-policy"], "baseline:latest", "the standard that pods must meet");
+  t.Cite("902761838d");
   const std::string violations = notes[prefix + "audit-violations"].str();
   t.Expect(violations.starts_with("would violate PodSecurity \"restricted:latest\": allowPrivilegeEscalation != false"),
            "the violations of the other one are recorded: " + violations);
@@ -264,6 +266,7 @@ BEHAVIOUR("api/audit/has-what-policies-say") {
     return notes.Has(name + "/started");
   });
   t.ExpectEq(notes[name + "/started"], "it is yes", "the policy's own annotation");
+  t.Cite("a523e65065");
   const auto failures = api::ParseJson(notes["validation.policy.admission.k8s.io/validation_failure"].AsString());
   t.Expect(failures.ok(), "the broken rule is recorded");
   t.ExpectEq(*failures,

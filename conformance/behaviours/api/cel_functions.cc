@@ -59,8 +59,10 @@ constexpr const char* kTrue[] = {
 BEHAVIOUR("api/custom/rules-have-the-documented-functions") {
   std::string schema = "\n    type: string\n    maxLength: 10\n    x-kubernetes-validations:";
   for (const char* rule : kTrue) schema += std::string("\n    - rule: \"") + rule + "\"";
+  t.Cite("0d40be7616 4f9b5f5181 50b439f69e a81e7ce6f1 de8c9f4d7f");
   const things::OwnKind kind = things::Define(t, Arr({things::VersionWith(schema)}));
   t.MustCreate(kind.resource, kind.Object("a", "a1 b22"));
+  t.EndCitation();
   ExpectRefused(t, kind.resource, {{"another text", kind.Object("b", "b1 a22"), "spec"}});
 }
 

@@ -103,30 +103,41 @@ Context::ApiResult Redefine(Context& t, const OwnKind& kind, const Value& versio
 }  // namespace things
 
 BEHAVIOUR("api/custom/kinds-are-served-like-others") {
+  t.Cite("3182c18b70");
   const OwnKind kind = Define(t);
   t.Step("discovery");
+  t.Cite("3182c18b70 4e45aef2e2 eeea0fd221");
   t.Eventually("the documents have it", [&] {
     return Send(t, "GET", "/apis/" + kind.resource.GroupVersion()).status == 200 &&
            Send(t, "GET", "/openapi/v3/apis/" + kind.resource.GroupVersion()).status == 200;
   });
+  t.Cite("4e45aef2e2 eeea0fd221");
   const Exchange listed = MustSend(t, "GET", "/apis/" + kind.resource.GroupVersion(), 200);
   t.ExpectEq(listed.body["resources"][0]["name"], "things", "resource");
+  t.Cite("c356f3ebb1");
   t.ExpectEq(listed.body["resources"][0]["shortNames"], Arr({"th"}), "short names");
+  t.EndCitation();
   const Exchange document = MustSend(t, "GET", "/openapi/v3/apis/" + kind.resource.GroupVersion(), 200);
   const std::string path = "/apis/" + kind.resource.GroupVersion() + "/namespaces/{namespace}/things/{name}";
   const Value forms = document.body["paths"][path]["patch"]["requestBody"]["content"];
   t.Expect(forms.Has("application/merge-patch+json") && !forms.Has("application/strategic-merge-patch+json"),
            "clients are told to send merge patches");
   t.Step("a whole life");
+  t.Cite("27dfd0a9b6 2c34818d94 312d1b0065 6d7d6fb95c 9cd187347d baf088e0a8 e730a1c0f5 f93b4c7361");
   const Value made = t.MustCreate(kind.resource, kind.Object("a", "{size: 1}"));
   t.ExpectEq(made["metadata"]["generation"], int64_t{1}, "generation");
+  t.Cite("2c34818d94 312d1b0065 6d7d6fb95c 9cd187347d baf088e0a8 e730a1c0f5 f93b4c7361");
   auto watcher = t.Watch(kind.resource, {.resource_version = VersionOf(made)});
+  t.Cite("2c34818d94 312d1b0065 6d7d6fb95c 9cd187347d baf088e0a8 e730a1c0f5 f93b4c7361 ffd5e39be6");
   t.MustPatch(kind.resource, "a", client::PatchType::kMerge, Obj({{"spec", Obj({{"size", 2}})}}));
   t.ExpectEq(t.MustGet(kind.resource, "a")["metadata"]["generation"], int64_t{2}, "generation after a change");
+  t.Cite("2c34818d94 312d1b0065 6d7d6fb95c 9cd187347d baf088e0a8 e730a1c0f5 f93b4c7361");
   t.Eventually("a watch tells the change", [&] { return !watcher->events().empty(); });
   t.Expect(t.MustList(kind.resource).size() == 1, "a list has it");
+  t.EndCitation();
   t.ExpectError(t.Patch(kind.resource, "a", client::PatchType::kStrategic, Obj({})), 415, "UnsupportedMediaType");
   t.Step("the definition goes, with its objects");
+  t.Cite("1dde9a4ce0");
   t.MustDelete(kCustomResourceDefinitions, kind.definition);
   t.EventuallyGone(kCustomResourceDefinitions, kind.definition);
   t.Eventually("nothing is served", [&] {
@@ -142,8 +153,10 @@ BEHAVIOUR("api/custom/kinds-are-served-like-others") {
 
 BEHAVIOUR("api/custom/schemas-decide-what-is-stored") {
   const OwnKind kind = Define(t);
+  t.Cite("6549156518 65903bb6f6 9a4e86bc00 ed8fe1f0d2 f93b4c7361");
   const Value made = t.MustCreate(kind.resource, kind.Object("a", "{size: 1, unknown: 1, extra: {any: [1]}}"));
   t.ExpectEq(made["spec"], Parsed("{size: 1, most: 5, extra: {any: [1]}}"), "spec, with a default and what it knows");
+  t.Cite("6549156518 65903bb6f6 f93b4c7361");
   const auto refused = [&](std::string_view spec, std::string_view field, std::string_view text) {
     const api::ApiStatus status = t.MustFail(t.Create(kind.resource, kind.Object("b", spec)), 422, "Invalid", text);
     ExpectCause(t, status, field);
@@ -158,6 +171,7 @@ BEHAVIOUR("api/custom/schemas-decide-what-is-stored") {
 
 BEHAVIOUR("api/custom/rules-are-held") {
   const OwnKind kind = Define(t);
+  t.Cite("69270e8059 759edb7335 9c3bd87529 bb89144428 e04fe236b8 ed8fe1f0d2");
   t.ExpectErrorWithOwnText(t.Create(kind.resource, kind.Object("a", "{size: 6}")), 422, "Invalid",
                            "more-than-the-most");
   t.MustCreate(kind.resource, kind.Object("a", "{size: 3}"));
@@ -169,14 +183,18 @@ BEHAVIOUR("api/custom/rules-are-held") {
 }
 
 BEHAVIOUR("api/custom/parts-are-written-on-their-own") {
+  t.Cite("20777ae7ae 8922172e6c");
   const OwnKind kind = Define(t);
+  t.EndCitation();
   t.MustCreate(kind.resource, kind.Object("a", "{size: 1}").With("status", Obj({{"size", 9}})));
   t.Expect(t.MustGet(kind.resource, "a")["status"].is_null(), "a create leaves the status out");
   const Value status = Obj({{"status", Obj({{"size", 7}, {"selector", "a=b"}})}, {"spec", Obj({{"size", 5}})}});
+  t.Cite("6128b6679f");
   const Value written =
       t.Must(t.Patch(kind.resource, "a", client::PatchType::kMerge, status, "status"), "write the status");
   t.ExpectEq(written["spec"]["size"], int64_t{1}, "size in the spec");
   t.ExpectEq(written["metadata"]["generation"], int64_t{1}, "generation");
+  t.Cite("5e81f43459 6128b6679f");
   const Value scale =
       t.Must(t.Patch(kind.resource, "a", client::PatchType::kMerge, Obj({{"spec", Obj({{"replicas", 3}})}}), "scale"),
              "scale it");
@@ -188,11 +206,14 @@ BEHAVIOUR("api/custom/versions-show-the-same-objects") {
   const OwnKind kind = things::Define(t, Arr({Version("v1", false), Version("v2", true)}));
   const client::Resource newer{kind.resource.group, "v2", "things", true};
   t.MustCreate(kind.resource, kind.Object("a", "{size: 2}"));
+  t.Cite("00f6f018fa 131fc7c085 1f01650806 39f0723051 be164a2d18 e9df020a40 f01874b691");
   const Value first = t.MustGet(kind.resource, "a");
   const Value second = t.MustGet(newer, "a");
   t.ExpectEq(first["apiVersion"], kind.resource.GroupVersion(), "apiVersion in the older version");
   t.ExpectEq(second["apiVersion"], newer.GroupVersion(), "apiVersion in the newer one");
+  t.Cite("be164a2d18 e9df020a40 f01874b691");
   t.ExpectEq(first["spec"], second["spec"], "spec");
+  t.EndCitation();
   t.ExpectEq(t.MustGet(kCustomResourceDefinitions, kind.definition)["status"]["storedVersions"], Arr({"v2"}),
              "versions that are stored");
 }
@@ -213,6 +234,7 @@ BEHAVIOUR("api/custom/lists-merge-as-their-schema-says") {
 BEHAVIOUR("api/custom/tables-have-their-columns") {
   const OwnKind kind = Define(t);
   t.MustCreate(kind.resource, kind.Object("a", "{size: 4}"));
+  t.Cite("316ef3d473 6d41127e25");
   const Exchange table =
       MustSend(t, "GET", PathTo(t, kind.resource), 200, {.accept = "application/json;as=Table;v=v1;g=meta.k8s.io"});
   t.ExpectEq(table.body["columnDefinitions"][1]["name"], "Size", "column");
@@ -244,6 +266,7 @@ BEHAVIOUR("namespaces/delete/takes-objects-of-custom-kinds") {
   const client::ObjectRef ref{kind.resource, ns, "", ""};
   const Value held = kind.Object("a", "{size: 1}").With({"metadata", "finalizers"}, Arr({"example.com/hold"}));
   t.Must(t.CreateAt(ref, held), "create an object there");
+  t.Cite("221bfef4fd f1d76f7193");
   t.MustDelete(client::kNamespaces, ns);
   t.Eventually("the object is being deleted", [&] {
     const auto object = t.GetAt({kind.resource, ns, "a", ""});
@@ -283,10 +306,12 @@ BEHAVIOUR("config/quota/counts-objects-of-custom-kinds") {
       90s);
   await_used("1");
   AwaitKnown(t, client::kResourceQuotas, [&](const Value& quota) { return quota["status"]["used"].Has(limit); });
+  t.Cite("f709cbaa43");
   t.Once([&] {
     t.MustCreate(kind.resource, kind.Object("fits", "{size: 1}"));
     t.ExpectError(t.Create(kind.resource, kind.Object("surplus", "{size: 1}")), 403, "Forbidden", "exceeded quota");
   });
+  t.EndCitation();
   t.MustDelete(kind.resource, "before");
   await_used("1");
 }
@@ -299,7 +324,9 @@ BEHAVIOUR("api/custom/definitions-are-checked") {
                 field);
   };
   refused(good.With({"metadata", "name"}, "things"), "metadata.name");
+  t.Cite("fadee87bd4");
   refused(good.With({"spec", "versions"}, Arr({Version("v1", false)})), "spec.versions");
+  t.EndCitation();
   refused(good.With({"spec", "versions"}, Arr({Version("v1", true).Without("schema")})),
           "spec.versions[0].schema.openAPIV3Schema");
   t.Step("a rule far down that is none");
@@ -361,8 +388,10 @@ BEHAVIOUR("api/custom/versions-come-and-go") {
   };
   t.Eventually("and a definition in OpenAPI 2", is_defined);
   const Value versions = Arr({older, Version("v2", false).With("served", false)});
+  t.Cite("83ffd95e8b");
   t.Must(things::Redefine(t, kind, versions), "stop serving v2");
   t.Eventually("the other version is gone", [&] { return !t.List({kind.resource.group, "v2", "things", true}).ok(); });
+  t.EndCitation();
   // Kubernetes 1.34 keeps the version's own document of OpenAPI 3.
   t.Eventually("so is its definition in OpenAPI 2", [&] { return !is_defined(); });
   t.Expect(t.List(kind.resource).ok(), "the first one stays");

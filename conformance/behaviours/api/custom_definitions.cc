@@ -48,14 +48,17 @@ BEHAVIOUR("api/custom/rules-must-fit-the-schema") {
     return "{type: object, properties: {size: {type: integer}}, x-kubernetes-validations: [{rule: \"" + rule + "\"}]}";
   };
   const std::string field = "x-kubernetes-validations[0].rule";
+  t.Cite("d68b7d1e75");
   ExpectSchemaRefused(t, with("self.sise > 0"), field, "undefined field 'sise'");
   ExpectSchemaRefused(t, with("self.size == 'a'"), field, "no matching overload");
   ExpectSchemaRefused(t, with("self.size"), field, "must evaluate to a bool");
+  t.Cite("46a7434fb4 c890c88176 d68b7d1e75 db470e464a ea30763ee8 edc38928c1");
   t.Must(TrySchema(t, with("self.size > 0")), "define a rule that fits");
 }
 
 BEHAVIOUR("api/custom/costly-rules-are-refused") {
   const std::string rules = "x-kubernetes-validations: [{rule: \"self.all(a, a.contains('b'))\"}]";
+  t.Cite("cf1879cb4b");
   ExpectSchemaRefused(t, "{type: array, items: {type: string}, " + rules + "}", "x-kubernetes-validations[0].rule",
                       "estimated rule cost exceeds budget");
   t.Must(TrySchema(t, "{type: array, maxItems: 25, items: {type: string, maxLength: 10}, " + rules + "}"),
@@ -81,9 +84,11 @@ BEHAVIOUR("api/custom/names-cannot-be-shared") {
   t.MustCreate(
       client::kCustomResourceDefinitions,
       things::Definition(others.group, versions).With({"metadata", "name"}, name).With({"spec", "names"}, names));
+  t.Cite("5359082f08");
   const Value waiting = AwaitCondition(t, name, "NamesAccepted", "False");
   t.ExpectEq(ConditionOf(waiting, "NamesAccepted")["reason"], "ShortNamesConflict", "reason");
   t.ExpectEq(ConditionOf(waiting, "Established")["status"], "False", "Established");
+  t.EndCitation();
   t.ExpectError(t.List(others), 404, "");
   t.Step("the name becomes free");
   t.MustDelete(client::kCustomResourceDefinitions, first.definition);
@@ -96,10 +101,13 @@ BEHAVIOUR("api/custom/stored-versions-cannot-be-dropped") {
   const Value older = things::VersionWith(kAnySpec);
   const Value newer = older.With("name", "v2");
   const things::OwnKind kind = things::Define(t, Arr({older}));
+  t.Cite("beb6be5a51");
   const Value both = t.Must(things::Redefine(t, kind, Arr({older.With("storage", false), newer})), "store in v2");
   t.ExpectEq(both["status"]["storedVersions"], Arr({"v1", "v2"}), "stored versions");
+  t.Cite("d99492f369");
   ExpectCause(t, t.MustFail(things::Redefine(t, kind, Arr({newer})), 422, "Invalid"), "status.storedVersions[0]");
   t.Step("the status says that nothing is stored in v1 any more");
+  t.Cite("d99492f369 dad2f12b16");
   const Value migrated = Obj({{"status", Obj({{"storedVersions", Arr({"v2"})}})}});
   t.Must(t.Patch(client::kCustomResourceDefinitions, kind.definition, client::PatchType::kMerge, migrated, "status"),
          "write the status");
@@ -110,7 +118,9 @@ BEHAVIOUR("api/custom/ending-kinds-take-no-objects") {
   const things::OwnKind kind = things::Define(t, Arr({things::VersionWith(kAnySpec)}));
   t.MustCreate(kind.resource, kind.Object("a", "{}").With({"metadata", "finalizers"}, Arr({"example.com/hold"})));
   t.MustDelete(client::kCustomResourceDefinitions, kind.definition);
+  t.Cite("5359082f08");
   AwaitCondition(t, kind.definition, "Terminating", "True");
+  t.EndCitation();
   t.Eventually("new objects are refused", [&] {
     const auto tried = t.Create(kind.resource, kind.Object("b", "{}"), {.dry_run = true});
     return !tried.ok() && t.Says(tried.error().message(), "definition is terminating");
@@ -154,6 +164,7 @@ BEHAVIOUR("api/custom/deprecated-versions-warn") {
   const Value older = things::VersionWith(kAnySpec).With("deprecated", true);
   const Value newer = things::VersionWith(kAnySpec).With("name", "v2").With("storage", false);
   const things::OwnKind kind = things::Define(t, Arr({older, newer}));
+  t.Cite("c9c003431d");
   const std::string warning(MustSend(t, "GET", PathTo(t, kind.resource), 200).headers.Get("warning"));
   const std::string group = kind.resource.group;
   t.ExpectSays(warning, "299 - \"" + group + "/v1 Thing is deprecated; use " + group + "/v2 Thing\"");
@@ -163,6 +174,7 @@ BEHAVIOUR("api/custom/documents-have-the-schema") {
   const char* spec = "{type: object, properties: {colour: {type: string, enum: [red, blue], maxLength: 4}}}";
   const things::OwnKind kind = things::Define(t, Arr({things::VersionWith(spec)}));
   Value published;
+  t.Cite("1e6e2e4aae 431efc8b1c");
   t.Eventually("the document of its version has the kind", [&] {
     const Exchange document = Send(t, "GET", "/openapi/v3/apis/" + kind.resource.GroupVersion());
     for (const api::Member& schema : document.body["components"]["schemas"].members()) {

@@ -64,10 +64,12 @@ BEHAVIOUR("api/custom/each-version-and-kind-is-published") {
                sibling.With({"metadata", "name"}, "others." + group)
                    .With({"spec", "names"}, Obj({{"plural", "others"}, {"kind", "Other"}})));
   const things::OwnKind stranger = things::Define(t, Arr({things::VersionWith(kSpecWithName)}));
+  t.Cite("1e6e2e4aae");
   ExpectPublishedSpec(t, AwaitPublished(t, group, "v1"), kSpecWithSize);
   ExpectPublishedSpec(t, AwaitPublished(t, group, "v2"), kSpecWithName);
   ExpectPublishedSpec(t, AwaitPublished(t, group, "v1", "Other"), kSpecWithName);
   ExpectPublishedSpec(t, AwaitPublished(t, stranger.resource.group, "v1"), kSpecWithName);
+  t.EndCitation();
   t.Step("rename v2 to v3");
   const Value renamed = things::VersionWith(kSpecWithName).With("name", "v3").With("storage", false);
   t.Must(things::Redefine(t, kind, Arr({things::VersionWith(kSpecWithSize), renamed})), "rename the version");
@@ -94,13 +96,16 @@ BEHAVIOUR("api/custom/open-schemas-take-any-field") {
     const Value published = AwaitPublished(t, kind.resource.group, "v1");
     const Value& open = version == nested ? published["properties"]["spec"] : published;
     t.Expect(!open.Has("properties"), "OpenAPI 2 lists no fields there, for clients would refuse all others");
+    t.Cite("ff3f5801a4");
     const Value object = kind.Object("a", "{unknown: [{deep: 1}]}");
+    t.Cite("9723ffda95 ff3f5801a4");
     t.ExpectEq(t.Must(t.Create(kind.resource, object, {.field_validation = "Strict"}), "create an object")["spec"],
                object["spec"], "the spec of the new object");
     const Value other = kind.Object("b", "{other: {deep: true}}");
     const client::WriteOptions strict{.field_manager = "test", .field_validation = "Strict"};
     t.Must(t.Patch(kind.resource, "b", client::PatchType::kApply, other, "", strict), "apply an object");
     t.ExpectEq(t.MustGet(kind.resource, "b")["spec"], other["spec"], "the spec of the applied object");
+    t.EndCitation();
   }
 }
 
@@ -118,7 +123,9 @@ BEHAVIOUR("api/custom/kinds-are-in-aggregated-discovery") {
   t.ExpectEq(version["version"], "v1", "version");
   const Value& resource = version["resources"][0];
   t.ExpectEq(resource["resource"], "things", "resource");
+  t.Cite("fcfede1755");
   t.ExpectEq(resource["responseKind"]["kind"], "Thing", "kind");
+  t.EndCitation();
   t.ExpectEq(resource["scope"], "Namespaced", "scope");
   t.ExpectEq(resource["shortNames"], Arr({"th"}), "shortNames");
 }
@@ -165,8 +172,10 @@ BEHAVIOUR("api/custom/definitions-are-listed-and-have-a-status") {
 BEHAVIOUR("api/custom/objects-are-watched-by-name") {
   const things::OwnKind kind = things::Define(t, Arr({things::VersionWith(kSpecWithName)}));
   const std::string version = VersionOf(t.Must(t.List(kind.resource), "list"));
+  t.Cite("baf088e0a8");
   for (const char* name : {"a", "b"}) t.MustCreate(kind.resource, kind.Object(name, "{}"));
   for (const char* name : {"a", "b"}) t.MustDelete(kind.resource, name);
+  t.Cite("380dfb06d1 baf088e0a8");
   for (const std::string name : {"a", "b"}) {
     const client::WatchOptions options{
         .field_selector = "metadata.name=" + name, .resource_version = version, .allow_bookmarks = false};

@@ -29,6 +29,7 @@ BEHAVIOUR("api/custom/reads-follow-the-schema-of-today") {
   const things::OwnKind kind = DefineSpec(t, "{type: object, properties: {gone: {type: integer}}}");
   t.MustCreate(kind.resource, kind.Object("a", "{gone: 1}"));
   const Value later = things::VersionWith("{type: object, properties: {more: {type: integer, default: 2}}}");
+  t.Cite("1dde9a4ce0");
   t.Must(things::Redefine(t, kind, Arr({later})), "change the schema");
   const Value read = t.EventuallyObject(kind.resource, "a", "it has the new default",
                                         [](const Value& now) { return now["spec"].Has("more"); });

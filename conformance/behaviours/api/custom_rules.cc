@@ -27,6 +27,7 @@ BEHAVIOUR("api/custom/rules-find-subnets-in-a-cidr") {
     type: string
     maxLength: 43
     x-kubernetes-validations: [{rule: "cidr('10.0.0.0/8').containsCIDR(self)"}])y")}));
+  t.Cite("3769c729dd eea4da4045");
   ExpectAccepted(t, kind.resource,
                  {{"the range itself", kind.Object("a", "10.0.0.0/8")},
                   {"its first subnet", kind.Object("a", "10.0.0.0/16")},
@@ -55,6 +56,7 @@ BEHAVIOUR("api/custom/each-rule-has-its-own-field-path") {
     x-kubernetes-validations:
     - {rule: self.width > 0, fieldPath: .width}
     - {rule: self.height > 0, fieldPath: .height})y")}));
+  t.Cite("676f1b799f c0e3fe308d");
   const api::ApiStatus refusal =
       t.MustFail(t.Create(kind.resource, kind.Object("a", "{width: 0, height: 0}")), 422, "Invalid");
   ExpectCause(t, refusal, "spec.width");

@@ -20,6 +20,7 @@ Value OfFinalizers(const Value& finalizers) { return Obj({{"metadata", Obj({{"fi
 
 BEHAVIOUR("api/delete/answers-success-then-404") {
   Value made = t.MustCreate(kConfigMaps, ConfigMap("a"));
+  t.Cite("b66689ae73 c90bdd5782 cdef3db84f");
   t.Once([&] {
     Value status = t.Must(t.Delete(kConfigMaps, "a"), "delete");
     t.ExpectEq(status["kind"], "Status", "the answer's kind");
@@ -28,11 +29,13 @@ BEHAVIOUR("api/delete/answers-success-then-404") {
     t.ExpectEq(status["details"]["uid"], UidOf(made), "details.uid");
     t.ExpectError(t.Delete(kConfigMaps, "a"), 404, "NotFound");
   });
+  t.EndCitation();
   t.ExpectError(t.Get(kConfigMaps, "a"), 404, "NotFound");
 }
 
 BEHAVIOUR("api/delete/preconditions-must-hold") {
   Value made = t.MustCreate(kConfigMaps, ConfigMap("a"));
+  t.Cite("2bf723d73b");
   t.ExpectError(t.Delete(kConfigMaps, "a", {.precondition_uid = "11111111-2222-3333-4444-555555555555"}), 409,
                 "Conflict", "the UID in the precondition");
   Value changed = t.MustPatch(kConfigMaps, "a", PatchType::kMerge, Obj({{"data", Obj({{"k", "v"}})}}));
@@ -57,14 +60,17 @@ BEHAVIOUR("api/delete/unreadable-options-are-refused") {
 
 BEHAVIOUR("api/delete/finalizer-holds-the-object") {
   Value made = t.MustCreate(kConfigMaps, Held("a"));
+  t.Cite("3c5ed9511f baba7f5d68 beea6666ff");
   Value answer = t.Must(t.Delete(kConfigMaps, "a"), "delete");
   t.ExpectEq(UidOf(answer), UidOf(made), "the answer is the object as it waits");
   Value waiting = t.MustGet(kConfigMaps, "a");
   t.Expect(IsTerminating(waiting), "it has a deletionTimestamp");
+  t.EndCitation();
   t.Step("it can still be changed");
   t.MustPatch(kConfigMaps, "a", PatchType::kMerge, Obj({{"data", Obj({{"k", "v"}})}}));
   t.ExpectError(t.Create(kConfigMaps, ConfigMap("a")), 409, "AlreadyExists");
   t.Step("remove the finalizer");
+  t.Cite("681dd098dc 9fa763fe34 baba7f5d68");
   RemoveFinalizers(t, kConfigMaps, "a");
   t.ExpectError(t.Get(kConfigMaps, "a"), 404, "NotFound");
 }
@@ -89,10 +95,13 @@ BEHAVIOUR("api/delete/collection-honours-its-selector") {
   for (const char* name : {"a", "b"}) t.MustCreate(kConfigMaps, WithLabels(ConfigMap(name), Obj({{"kp", "go"}})));
   t.MustCreate(kConfigMaps, WithLabels(Held("held"), Obj({{"kp", "go"}})));
   t.MustCreate(kConfigMaps, WithLabels(ConfigMap("c"), Obj({{"kp", "stay"}})));
+  t.Cite("a12c41b9c5");
   MustSend(t, "DELETE", PathTo(t, kConfigMaps) + "?labelSelector=kp%3Dgo", 200);
   t.ExpectEq(NamesOf(t.MustList(kConfigMaps, {.label_selector = "kp"})), "c held", "what is left");
+  t.Cite("647d0db436");
   t.Expect(IsTerminating(t.MustGet(kConfigMaps, "held")), "the object with a finalizer is being deleted");
   t.Expect(!IsTerminating(t.MustGet(kConfigMaps, "c")), "objects that are not selected stay");
+  t.Cite("681dd098dc");
   t.MustPatch(kConfigMaps, "held", PatchType::kMerge, OfFinalizers(nullptr));
   MustSend(t, "DELETE", PathTo(t, kConfigMaps) + "?fieldSelector=metadata.name%3Dc", 200);
   t.ExpectEq(NamesOf(t.MustList(kConfigMaps, {.label_selector = "kp"})), "", "what is left");

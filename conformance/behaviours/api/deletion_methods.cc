@@ -51,17 +51,23 @@ BEHAVIOUR("api/delete/options-apply-to-collections-and-evictions") {
       t.ExpectEq(DeletePodBy(t, each.second, name, options), status, "the status");
       t.ExpectEq(t.MustGet(kPods, name)["metadata"]["deletionGracePeriodSeconds"], grace, "the grace period");
     };
+    t.Cite("ba4b946cbf");
     expect("{gracePeriodSeconds: 0, dryRun: [All]}", 200, Value());
+    t.Cite("fdcee7ec51");
     expect("{preconditions: {resourceVersion: '1'}}", 409, Value());
     expect("{gracePeriodSeconds: 6000}", 200, 6000);
+    t.EndCitation();
     const Value deadline = t.MustGet(kPods, name)["metadata"]["deletionTimestamp"];
     expect("{gracePeriodSeconds: 9000}", 200, 6000);
     expect("{}", 200, 6000);
+    t.Cite("8f41ade9bc");
     expect("{gracePeriodSeconds: 5000}", 200, 5000);
     t.ExpectEq(SecondsBetween(t.MustGet(kPods, name)["metadata"]["deletionTimestamp"], deadline), 1000,
                "the change of the deadline");
+    t.Cite("31ee7aa1ad 46e05daa36");
     t.ExpectEq(DeletePodBy(t, each.second, name, "{gracePeriodSeconds: 0}"), 200, "the status of a forced deletion");
     t.ExpectError(t.Get(kPods, name), 404, "NotFound");
+    t.EndCitation();
   }
   t.Expect(!IsGoing(t, "bystander"), "the other pod is not deleted");
 }

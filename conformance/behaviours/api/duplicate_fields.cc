@@ -55,6 +55,7 @@ void ExpectDuplicatesFound(Context& t, const client::Resource& resource, const V
 }  // namespace
 
 BEHAVIOUR("api/write/duplicate-fields-are-found-in-each-form") {
+  t.Cite("29feac3175 4929c37c2d 88ebf7980f b9ff2d766f");
   ExpectDuplicatesFound(t, client::kConfigMaps, t.MustCreate(client::kConfigMaps, ConfigMap("a")), "data");
 }
 

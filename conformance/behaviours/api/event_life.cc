@@ -11,6 +11,7 @@ using client::PatchType;
 BEHAVIOUR("api/event/lasts-an-hour") {
   const Value about = Obj({{"kind", "Pod"}, {"name", "p"}, {"namespace", t.ns()}});
   const Value event = Obj({{"involvedObject", about}, {"reason", "Tested"}, {"message", "text"}, {"type", "Normal"}});
+  t.Cite("6d979da121");
   // A new leader of the store gives each lease its whole time again, so no fault may end the old one.
   t.Once([&] {
     for (const char* name : {"kept", "renewed"}) t.MustCreate(kEvents, event.With("metadata", Named(name)["metadata"]));
@@ -26,6 +27,7 @@ BEHAVIOUR("api/event/lasts-an-hour") {
 BEHAVIOUR("api/event/repeated-ones-are-counted") {
   t.KeepContainersAlive();
   const Value pod = t.MustCreate(kPods, WithProbe(Pod("p"), "readinessProbe", "false", 1));
+  t.Cite("cca92c1110");
   t.Eventually("an event has the number of failed probes", [&] {
     const std::vector<Value> events = EventsAbout(t, pod, "Unhealthy");
     return !events.empty() && events[0]["count"].AsInt() >= 3;

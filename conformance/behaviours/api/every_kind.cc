@@ -36,6 +36,7 @@ Value Annotated(std::string_view value) { return Obj({{"metadata", Obj({{"annota
 }  // namespace
 
 BEHAVIOUR("api/kind/each-is-kept-until-it-is-deleted") {
+  t.Cite("35b83b42be 518ebf6a20 9291c55f3f a60b7c1487 b49e46abbd b571275d3a eaced53544 fa0b534e96");
   ForEachKind(t, [&](const KindSample& sample) {
     const std::string name = NameOf(sample.object);
     const Value made = t.MustCreate(sample.resource, sample.object);

@@ -55,6 +55,7 @@ BEHAVIOUR("api/fairness/every-cluster-has-levels") {
 BEHAVIOUR("api/fairness/schemas-sort-requests") {
   const fixtures::Identity user{.acts_as = t.UniqueName("user")};
   const Value schema = t.MustCreate(kFlowSchemas, SchemaFor(t.UniqueName("flow"), user.acts_as, "workload-low"));
+  t.Cite("1710195174 7c7f345099 dc22dc6288 f3ebb62056");
   t.Eventually("the user's requests belong to the new schema", [&] {
     std::string uid;
     t.As(user, [&] { uid = std::string(Send(t, "GET", "/version").headers.Get(kSchemaHeader)); });
@@ -80,6 +81,7 @@ BEHAVIOUR("api/fairness/refuses-what-is-too-much") {
   auto client = t.cluster().ClientAs(user);
   if (!client.ok()) t.NotApplicable(client.status().message());
   const std::string path = PathTo(t, client::kConfigMaps);
+  t.Cite("1710195174 546abce1b4 7a5c8ca349 7c7f345099 f3ebb62056 f9a559be07 ff547079b9");
   t.Once([&] {
     t.Eventually("of many requests at once some are refused, and others are not", [&] {
       constexpr int kRequests = 20;
@@ -107,6 +109,7 @@ BEHAVIOUR("api/fairness/metrics-show-the-seats-of-a-level") {
   t.MustCreate(kPriorityLevelConfigurations,
                Named(level).With("spec", Obj({{"type", "Limited"}, {"limited", limited}})));
   const std::string sample = "apiserver_flowcontrol_nominal_limit_seats{priority_level=\"" + level + "\"}";
+  t.Cite("3c36048ecd");
   t.Eventually("the metrics have " + sample, [&] { return metrics().text.find(sample) != std::string::npos; });
 }
 

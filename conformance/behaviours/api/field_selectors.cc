@@ -76,7 +76,9 @@ BEHAVIOUR("api/selector/source-of-an-event-defaults-to-its-reporter") {
 BEHAVIOUR("api/selector/fields-of-other-kinds") {
   t.MustCreate(client::kSecrets, Named("a").With("type", "kubeproof.test/own"));
   ExpectSelectedBy(t, client::kSecrets, "a", {"type=kubeproof.test/own"});
+  t.Cite("e5818c04f1");
   ExpectSelectedBy(t, client::kNamespaces, t.ns(), {"status.phase=Active"});
+  t.EndCitation();
   t.MustCreate(client::kJobs, Merged(scenario::IdleWorkload(t, client::kJobs, "task", 1), "spec: {suspend: true}"));
   ExpectSelectedBy(t, client::kJobs, "task", {"status.successful=0"});
   ExpectSelectedByReplicas(t, client::kReplicationControllers);

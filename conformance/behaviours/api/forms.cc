@@ -119,10 +119,12 @@ BEHAVIOUR("api/forms/protobuf-says-the-same-as-json") {
   };
   const std::pair<client::Resource, const char*> kinds[] = {
       {kPods, "Pod"}, {kServices, "Service"}, {kConfigMaps, "ConfigMap"}};
+  t.Cite("2236482a5e 39c9d6ff02 852a33311b 90236c7b11 b41c6e68aa f4d4071a49");
   for (const auto& [resource, kind] : kinds) {
     const auto [bytes, text] = read(resource, kind);
     t.ExpectEq(bytes, text, std::string("the ") + kind + " in protobuf");
   }
+  t.EndCitation();
   const Value list = GetProtobuf(t, PathTo(t, kPods));
   t.ExpectEq(list["kind"], "PodList", "the kind of a list");
   t.ExpectEq(list["items"].size(), size_t{1}, "items");
@@ -157,6 +159,7 @@ BEHAVIOUR("api/forms/errors-come-in-protobuf") {
 BEHAVIOUR("api/forms/metadata-comes-in-protobuf") {
   t.MustCreate(kConfigMaps, ConfigMap("a", Obj({{"k", "v"}})));
   const std::string accept = kProtobuf + ";as=PartialObjectMetadata;v=v1;g=meta.k8s.io";
+  t.Cite("941173c614");
   const Value one = Decoded(t, MustSend(t, "GET", PathTo(t, kConfigMaps, "a"), 200, {.accept = accept}).text);
   t.ExpectEq(one["kind"], "PartialObjectMetadata", "the kind");
   t.ExpectEq(NameOf(one), "a", "the name");
@@ -177,10 +180,12 @@ BEHAVIOUR("api/forms/the-best-accepted-type-is-taken") {
       {"*/*," + kProtobuf, kProtobuf},
       {kProtobuf + table + ",application/json", "application/json"},  // no Table is there in protobuf
   };
+  t.Cite("c767756519 ee4451c529");
   for (const auto& [accept, type] : cases) {
     const Exchange answer = MustSend(t, "GET", PathTo(t, kConfigMaps), 200, {.accept = accept});
     t.ExpectEq(answer.headers.Get("content-type"), type, "the type for " + accept);
   }
+  t.EndCitation();
   const Exchange refused = MustSend(t, "GET", PathTo(t, kConfigMaps), 406, {.accept = "image/png"});
   t.ExpectSays(refused.body["message"].AsString(), kProtobuf);
 }

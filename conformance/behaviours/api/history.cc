@@ -38,9 +38,13 @@ BEHAVIOUR("api/list/forgotten-versions-are-410") {
   } else {
     CompactStore(t);
   }
+  t.Cite("9265be90ef b6e47d48d7");
   t.ExpectError(t.List(kConfigMaps, exact), 410, "Expired");
+  t.EndCitation();
   t.Step("continue at a compacted resourceVersion");
+  t.Cite("937cf57ef2");
   api::ApiStatus status = t.MustFail(t.List(kConfigMaps, next), 410, "Expired");
+  t.EndCitation();
   t.Expect(!status.continue_token().empty(), "the response has a token to continue with");
   next.continue_token = status.continue_token();
   Value rest = t.Must(t.List(kConfigMaps, next), "continue with that token");
@@ -53,12 +57,14 @@ BEHAVIOUR("api/watch/forgotten-version-is-410-in-the-stream") {
   for (const char* value : {"2", "3"}) t.MustPatch(kConfigMaps, "a", PatchType::kMerge, OfData(value));
   ForgetThePast(t);
   auto watch = t.Watch(kConfigMaps, {.resource_version = VersionOf(old)});
+  t.Cite("5fa9819f29 90bca04962");
   t.Eventually("the watch delivers an error", [&] { return !watch->events().empty(); });
   const WatchRecord& event = watch->events().front();
   t.Expect(event.type == client::EventType::kError, "the event is ERROR");
   api::ApiStatus status = api::ApiStatus::FromValue(event.object);
   t.ExpectEq(status.code(), 410, "its code");
   t.ExpectEq(status.reason(), "Expired", "its reason");
+  t.EndCitation();
   t.Eventually("the stream ends", [&] { return watch->ended(); });
 }
 
@@ -74,14 +80,18 @@ BEHAVIOUR("api/watch/bookmarks-cover-what-was-sent-and-no-more") {
     }
     return !bookmark.is_null();
   };
+  t.Cite("04ce63cb59 e98d505922");
   if (t.cluster().backend() == fixtures::Backend::kRemote) {
     for (int seconds = 0; !has_come() && seconds < 100; ++seconds) t.Sleep(1s);
     if (bookmark.is_null()) t.NotApplicable("no bookmark arrived, and the API does not guarantee any");
   } else {
     t.Eventually("a bookmark comes", has_come, 120s);
   }
+  t.Cite("04ce63cb59 b515fb8285 e98d505922");
   t.ExpectEq(bookmark["kind"], "ConfigMap", "the bookmark's kind");
+  t.Cite("b515fb8285");
   t.Expect(NameOf(bookmark).empty() && !bookmark.Has("data"), "it carries nothing but its version");
+  t.Cite("84d6f1d2c3");
   t.Expect(ParseInt(VersionOf(bookmark)).value_or(0) >= ParseInt(VersionOf(first)).value_or(1),
            "its version covers the change that was sent: " + VersionOf(bookmark));
   auto next = t.Watch(kConfigMaps, {.resource_version = VersionOf(bookmark)});

@@ -87,15 +87,20 @@ void ServesEveryVerb(Context& t, const Resource& resource, const Value& object) 
 }  // namespace
 
 BEHAVIOUR("api/kind/serves-every-verb") {
+  t.Cite("89903b81f8");
   for (const auto& [resource, object] : Kinds(t)) ServesEveryVerb(t, resource, object);
 }
 
 BEHAVIOUR("api/event/one-object-in-two-groups") {
   t.MustCreate(client::kEvents, EventAbout(t, "e", "Tested"));
+  t.Cite("8edd35d7cf abb632b708");
   Value other = t.MustGet(kEventsOfGroup, "e");
   t.ExpectEq(other["apiVersion"], "events.k8s.io/v1", "its version in the other group");
+  t.EndCitation();
   t.ExpectEq(other["note"], "it happened", "message is note there");
+  t.Cite("a4a9b1ecec");
   t.ExpectEq(other["regarding"]["name"], "a", "involvedObject is regarding there");
+  t.EndCitation();
   t.ExpectEq(other["reason"], "Tested", "the reason");
   t.MustDelete(kEventsOfGroup, "e");
   t.ExpectError(t.Get(client::kEvents, "e"), 404, "NotFound");

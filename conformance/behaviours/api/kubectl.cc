@@ -87,8 +87,10 @@ BEHAVIOUR("api/kubectl/diff-shows-what-would-change") {
 
 BEHAVIOUR("api/kubectl/expose-leads-to-the-pods-of-a-controller") {
   t.KeepContainersAlive();
+  t.Cite("55e324fcf1");
   const Value controller = t.MustCreate(kReplicationControllers, Controller(1));
   const std::string pod = UidOf(AwaitPods(t, 1)[0]);
+  t.EndCitation();
   Value selector = controller["spec"]["selector"];
   for (const auto& [name, port] : {std::pair("first", 1234), std::pair("second", 2345)}) {
     const Value ports = Arr({Obj({{"port", port}, {"targetPort", 8080}, {"protocol", "TCP"}})});
@@ -143,18 +145,23 @@ BEHAVIOUR("api/kubectl/describe-finds-what-belongs-to-an-object") {
       return std::ranges::any_of(events, [&](const Value& event) { return event["reason"].AsString() == reason; });
     });
   };
+  t.Cite("19df7668d3 a4a9b1ecec");
   await_event(controller, "ReplicationController", "SuccessfulCreate");
   await_event(pod, "Pod", "Scheduled");
   await_event(pod, "Pod", "Started");
+  t.Cite("2c480e44ea");
   t.ExpectEq(ControllerOf(pod)["name"], "web", "the pod's controller");
+  t.EndCitation();
   // On a user's cluster, the pod has requests.
   t.Expect(IsRemote(t) ? !pod["status"]["qosClass"].empty() : pod["status"]["qosClass"] == Value("BestEffort"),
            "it has its QoS class");
   const Value node = t.MustGet(client::kNodes, pod["spec"]["nodeName"].str());
   const Value& about = node["status"]["nodeInfo"];
+  t.Cite("0c791edf97 ee81e2decd");
   for (const char* field : {"kernelVersion", "osImage", "containerRuntimeVersion", "kubeletVersion"}) {
     t.Expect(!about[field].empty(), std::string("the node tells its ") + field);
   }
+  t.EndCitation();
   const std::string on_node = "spec.nodeName=" + NameOf(node);
   const std::vector<Value> neighbours = t.MustList(kPods, {.field_selector = on_node});
   t.Expect(std::ranges::any_of(neighbours, [&](const Value& each) { return UidOf(each) == UidOf(pod); }),

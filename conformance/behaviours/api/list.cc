@@ -36,6 +36,7 @@ std::string Selected(Context& t, const std::string& selector) {
 
 BEHAVIOUR("api/list/shows-every-acknowledged-write") {
   std::string expected;
+  t.Cite("3df7740049 a12c41b9c5 b259ac17d3 eccd123918");
   for (char c = 'a'; c <= 'h'; ++c) {
     if (t.UnderFaults()) t.Sleep(500ms);  // until something has failed
     t.MustCreate(kConfigMaps, Labelled(std::string(1, c)));
@@ -49,14 +50,20 @@ BEHAVIOUR("api/list/shows-every-acknowledged-write") {
 BEHAVIOUR("api/list/is-of-its-kind-and-namespace") {
   t.MustCreate(kConfigMaps, Labelled("a"));
   Value list = t.Must(t.List(kConfigMaps), "list");
+  t.Cite("6b75fdf0c2");
   t.ExpectEq(list["kind"], "ConfigMapList", "the list's kind");
+  t.EndCitation();
   t.ExpectEq(list["apiVersion"], "v1", "the list's version");
+  t.Cite("4b4300eea9 50471e135b ae5af2d67a");
   t.Expect(ParseInt(ListVersion(list)).value_or(0) > 0, "the list has a resourceVersion");
+  t.Cite("4b4300eea9 822ee3c5e8 eaced53544");
   for (const Value& item : ItemsOf(list)) t.ExpectEq(item.At({"metadata", "namespace"}), t.ns(), "namespace");
+  t.Cite("9c97bc9fe5");
   Value everywhere = t.Must(t.ListAt({kConfigMaps, "", "", ""}, {.label_selector = kMine}), "list all namespaces");
   bool seen = false;
   for (const Value& item : ItemsOf(everywhere)) seen |= item.At({"metadata", "namespace"}).AsString() == t.ns();
   t.Expect(seen, "the list of all namespaces shows this one's object");
+  t.EndCitation();
   t.Expect(t.Must(t.List(kLeases), "list of nothing")["items"].is_array(), "an empty list has items: []");
 }
 
@@ -71,13 +78,22 @@ BEHAVIOUR("api/list/pages-show-one-state-of-the-store") {
   t.MustDelete(kLeases, "m-g");
   t.MustCreate(kLeases, Named("m-f2"));
   std::vector<Value> seen = ItemsOf(page);
+  t.Cite("08725fd791 4e92d356be 88d29f360e be9d78bfe0 d43346ec82 dd590e4e71 ecaabef2c2 f3c7216aac f55238bd77");
   for (int pages = 1; !page.At({"metadata", "continue"}).empty(); ++pages) {
     t.Expect(pages < 20, "the pages come to an end");
     t.ExpectEq(page["items"].size(), size_t{3}, "objects on a full page");
+    t.Cite(
+        "02f9246ef5 08725fd791 4e92d356be 88d29f360e a724137dc4 be9d78bfe0 d43346ec82 dd590e4e71 ecaabef2c2 f3c7216aac "
+        "f55238bd77");
     t.ExpectEq(page.At({"metadata", "remainingItemCount"}), total - seen.size(), "remainingItemCount");
+    t.Cite("08725fd791 4e92d356be 88d29f360e be9d78bfe0 d43346ec82 dd590e4e71 ecaabef2c2 f3c7216aac f55238bd77");
     std::string token = page.At({"metadata", "continue"}).str();
     page = t.Must(t.List(kLeases, {.limit = 3, .continue_token = token}), "next page");
+    t.Cite(
+        "08725fd791 471b4ee200 4e92d356be 88d29f360e be9d78bfe0 d43346ec82 db21ffe08f dd590e4e71 e33d06584f ecaabef2c2 "
+        "f3c7216aac f55238bd77");
     t.ExpectEq(ListVersion(page), version, "resourceVersion of the next page");
+    t.Cite("08725fd791 4e92d356be 88d29f360e be9d78bfe0 d43346ec82 dd590e4e71 ecaabef2c2 f3c7216aac f55238bd77");
     for (const Value& item : ItemsOf(page)) seen.push_back(item);
   }
   t.Expect(page.At({"metadata", "remainingItemCount"}).is_null(), "nothing remains after the last page");
@@ -92,21 +108,25 @@ BEHAVIOUR("api/list/exact-version-shows-the-past") {
   Value made = t.MustCreate(kConfigMaps, Labelled("a").With("data", Obj({{"k", "old"}})));
   t.MustPatch(kConfigMaps, "a", PatchType::kMerge, Obj({{"data", Obj({{"k", "new"}})}}));
   t.MustCreate(kConfigMaps, Labelled("b"));
+  t.Cite("04c11c3fc3 07b990eb29 0ba1320006 7a7f776c43 cfe6ec3621 d634e50033");
   std::vector<Value> past = t.MustList(
       kConfigMaps, {.label_selector = kMine, .resource_version = VersionOf(made), .resource_version_match = "Exact"});
   t.ExpectEq(NamesOf(past), "a", "names at the version of the first create");
   t.ExpectEq(past[0].At({"data", "k"}), "old", "data at that version");
+  t.Cite("0ba1320006 36c7231c77 61fae09705 cfe6ec3621");
   Value recent = t.Must(
       t.List(kConfigMaps,
              {.label_selector = kMine, .resource_version = VersionOf(made), .resource_version_match = "NotOlderThan"}),
       "list not older than the first create");
   t.Expect(ParseInt(ListVersion(recent)).value_or(0) >= ParseInt(VersionOf(made)).value_or(1),
            "the list is not older than asked: " + ListVersion(recent));
+  t.EndCitation();
   t.MustList(kConfigMaps, {.resource_version = "0"});
 }
 
 BEHAVIOUR("api/list/version-of-the-future-is-504") {
   int64_t now = ParseInt(ListVersion(t.Must(t.List(kConfigMaps), "list"))).value_or(0);
+  t.Cite("36c7231c77 9eccbeb1fd a204649713");
   t.Once([&] {
     auto answer = t.List(kConfigMaps, {.resource_version = std::to_string(now + 1'000'000)});
     api::ApiStatus status = t.MustFail(answer, 504, "Timeout", "Too large resource version");
@@ -118,11 +138,14 @@ BEHAVIOUR("api/list/version-of-the-future-is-504") {
 }
 
 BEHAVIOUR("api/list/impossible-versions-are-refused") {
+  t.Cite("21542d90e7 d634e50033");
   ExpectCause(t, t.MustFail(t.List(kConfigMaps, {.resource_version_match = "Exact"}), 422, "Invalid"),
               "resourceVersionMatch", "FieldValueForbidden");
+  t.EndCitation();
   ExpectCause(
       t, t.MustFail(t.List(kConfigMaps, {.resource_version = "5", .resource_version_match = "Newest"}), 422, "Invalid"),
       "resourceVersionMatch", "FieldValueNotSupported");
+  t.Cite("d634e50033");
   ExpectCause(
       t, t.MustFail(t.List(kConfigMaps, {.resource_version = "0", .resource_version_match = "Exact"}), 422, "Invalid"),
       "resourceVersionMatch", "FieldValueForbidden");
@@ -137,6 +160,7 @@ BEHAVIOUR("api/selector/label-requirements") {
     const char* selector;
     const char* names;
   };
+  t.Cite("93131786c6 9c78bf8c33 a3f0cb44c9");
   for (const Row& row : std::initializer_list<Row>{{"env=prod", "ab"},
                                                    {"env==prod", "ab"},
                                                    {"env!=prod", "cd"},
@@ -148,6 +172,7 @@ BEHAVIOUR("api/selector/label-requirements") {
                                                    {"env=prod,env=test", ""}}) {
     t.ExpectEq(Selected(t, kMine + "," + row.selector), row.names, row.selector);
   }
+  t.EndCitation();
   for (const char* wrong : {"env in prod", "=x", "a b", "env in (a", "kp=list,,"}) {
     t.ExpectError(t.List(kConfigMaps, {.label_selector = wrong}), 400, "BadRequest");
   }

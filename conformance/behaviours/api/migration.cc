@@ -49,6 +49,7 @@ BEHAVIOUR("api/migration/leaves-one-stored-version") {
   t.ExpectEq(stored(), Arr({"v1", "v2"}), "versions in which there may be objects");
   t.Sleep(1s);  // every server knows it by then
   const std::string migration = Migrate(t, group, "widgets");
+  t.Cite("7d6fe7770f e870d9762d");
   t.EventuallyObject(
       kStorageVersionMigrations, migration, "the migration has succeeded",
       [](const Value& now) { return HasCondition(now, "Succeeded", "True"); }, 100s);

@@ -28,6 +28,7 @@ void ExpectRefusedName(Context& t, const client::Resource& resource, const Value
 }  // namespace
 
 BEHAVIOUR("api/name/generated-from-a-prefix") {
+  t.Cite("3b493e26a1 a6bcbb3ace ba40c3d4be c131d76499 c867419a90 f3fe4c371f");
   t.Once([&] {
     std::string first = NameOf(t.Must(t.Create(kConfigMaps, Generated("job-")), "create by generateName"));
     std::string second = NameOf(t.Must(t.Create(kConfigMaps, Generated("job-")), "create by generateName"));
@@ -41,17 +42,21 @@ BEHAVIOUR("api/name/generated-from-a-prefix") {
 }
 
 BEHAVIOUR("api/name/invalid-ones-are-refused") {
+  t.Cite("69cc88365a c9c6a9d5dc");
   for (std::string_view name : {"Upper", "under_score", "-dash", "dot.", "a..b"}) {
     ExpectRefusedName(t, kConfigMaps, ConfigMap(name));
   }
+  t.EndCitation();
   ExpectRefusedName(t, kConfigMaps, ConfigMap(std::string(254, 'a')));
   t.Step("names that must be one label");
   ExpectRefusedName(t, client::kNamespaces, Named("a.b"));
   ExpectRefusedName(t, client::kNamespaces, Named(std::string(64, 'a')));
   ExpectRefusedName(t, client::kServices, Service("a.b", Obj({{"app", "web"}})));
   t.Step("a name is needed");
+  t.Cite("3b493e26a1 8a06829a0a 8a52ce8bf2");
   api::ApiStatus status = t.MustFail(t.Create(kConfigMaps, ConfigMap("")), 422, "Invalid");
   ExpectCause(t, status, "metadata.name", "FieldValueRequired");
+  t.EndCitation();
   t.Step("the longest name is taken");
   t.MustCreate(kConfigMaps, ConfigMap(std::string(253, 'a')));
 }
@@ -74,8 +79,10 @@ BEHAVIOUR("api/name/of-body-and-url-must-agree") {
   t.MustCreate(kConfigMaps, ConfigMap("a"));
   ExchangeOptions other{.content_type = "application/json",
                         .body = R"({"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"b"}})"};
+  t.Cite("93dd13c552");
   Exchange answer = MustSend(t, "PUT", PathTo(t, kConfigMaps, "a"), 400, other);
   t.ExpectEq(answer.body["reason"], "BadRequest", "the reason");
+  t.EndCitation();
   t.ExpectError(t.Create(kConfigMaps, ConfigMap("c").With({"metadata", "namespace"}, "elsewhere")), 400, "BadRequest",
                 "namespace");
   t.ExpectError(t.Get(kConfigMaps, "b"), 404, "NotFound");

@@ -44,10 +44,12 @@ BEHAVIOUR("api/patch/json-patch-applies-its-steps") {
                      Op("add", "/data/four", "4"), Op("replace", "/metadata/labels/a~1b", "33"),
                      Obj({{"op", "copy"}, {"from", "/data/four"}, {"path", "/data/five"}}),
                      Obj({{"op", "move"}, {"from", "/data/four"}, {"path", "/data/six"}})});
+  t.Cite("48c6e95a1c");
   // Sent again after a lost answer its test fails, so only the effect counts.
   auto answer = t.Patch(kConfigMaps, "a", PatchType::kJson, patch);
   if (!answer.ok()) t.Step("answered " + answer.error().ToString());
   t.ExpectEq(t.MustGet(kConfigMaps, "a")["data"], Obj({{"one", "11"}, {"five", "4"}, {"six", "4"}}), "data");
+  t.Cite("cef117d1d4");
   t.ExpectEq(t.MustGet(kConfigMaps, "a").At({"metadata", "labels", "a/b"}), "33", "the label whose key was escaped");
 }
 
@@ -103,6 +105,7 @@ BEHAVIOUR("api/patch/merge-removes-by-null-and-replaces-lists") {
 BEHAVIOUR("api/patch/strategic-merges-lists-by-key") {
   t.MustCreate(kReplicaSets, TwoContainers());
   Value one = Arr({Tagged("b", "three")});
+  t.Cite("90abc65da2");
   Value patched = t.MustPatch(kReplicaSets, "web", PatchType::kStrategic, OfContainers(one));
   t.ExpectEq(Images(patched), "a=one b=three ", "containers after a patch of b");
   Value added = Arr({Tagged("c", "four")});
@@ -116,6 +119,7 @@ BEHAVIOUR("api/patch/strategic-merges-lists-by-key") {
   Value all = Arr({Obj({{"$patch", "replace"}}), Tagged("d", "five")});
   patched = t.MustPatch(kReplicaSets, "web", PatchType::kStrategic, OfContainers(all));
   t.ExpectEq(Images(patched), "d=five ", "containers after $patch: replace");
+  t.EndCitation();
   t.Step("$patch: delete takes out all items of the key, as ports of two protocols have it");
   const auto port = [](int number, const char* protocol) {
     return Obj({{"containerPort", number}, {"protocol", protocol}});

@@ -91,18 +91,31 @@ BEHAVIOUR("api/policy/refuses-what-breaks-a-rule") {
                .With("reason", "Forbidden")
                .With("messageExpression", "oldObject.metadata.name + '-stays'")});
   const std::string name = Bind(t, PolicySpec(t, rules), kDeny);
+  t.Cite(
+      "1a50a8d77f 29fc09c128 7747872ea1 80b38911aa 8a3e9721cb 92c65bc7dd 948704c707 992441923a 9a75e12302 a523e65065 "
+      "bfc33990e9 f6f77a757d");
   const api::ApiStatus refusal = AwaitRefusal(t, Config("a", "4"));
   t.ExpectEq(int64_t{refusal.code()}, int64_t{422}, "code");
+  t.Cite(
+      "1a50a8d77f 29fc09c128 7747872ea1 80b38911aa 92c65bc7dd 948704c707 992441923a 9a75e12302 a523e65065 bfc33990e9 "
+      "f6f77a757d");
   t.ExpectSays(refusal.message(), "ValidatingAdmissionPolicy '" + name + "' with binding '" + name +
                                       "' denied request: no-more-than-three");
   t.Step("what keeps the rules");
   t.MustCreate(kConfigMaps, Config("a", "3"));
+  t.Cite(
+      "1a50a8d77f 29fc09c128 4a91dc1ef9 7747872ea1 80b38911aa 92c65bc7dd 948704c707 992441923a 9a75e12302 a523e65065 "
+      "a86b6e60fa bfc33990e9 c1c0725c1c f6f77a757d");
   t.ExpectErrorWithOwnText(t.Patch(kConfigMaps, "a", client::PatchType::kMerge, Obj({{"data", Obj({{"size", "5"}})}})),
                            422, "Invalid", "no-more-than-three");
+  t.Cite("74ca88b6d6 79e4ed1873 c1c0725c1c");
   t.MustDelete(kConfigMaps, "a");
+  t.Cite("c1c0725c1c");
   t.Step("a deletion that a rule forbids");
   t.MustCreate(kConfigMaps, Config("kept", "1"));
+  t.Cite("257bdb8669 7d02a33f35 c1c0725c1c");
   t.ExpectErrorWithOwnText(t.Delete(kConfigMaps, "kept"), 403, "Forbidden", "kept-stays");
+  t.EndCitation();
   t.Step("without its binding");
   t.MustDelete(kValidatingAdmissionPolicyBindings, name);
   t.Eventually("everything is accepted again",
@@ -117,8 +130,10 @@ BEHAVIOUR("api/policy/is-about-the-requests-that-it-names") {
   const Value labels = Obj({{"matchLabels", Obj({{"strict", "yes"}})}});
   Bind(t, spec, kDeny.With("matchResources", Obj({{"objectSelector", labels}})));
   const Value strict = Config("a", "1").With({"metadata", "labels"}, Obj({{"strict", "yes"}}));
+  t.Cite("4f77e2f824 54a496327a");
   (void)AwaitRefusal(t, strict);
   t.MustCreate(kConfigMaps, Config("a", "1"));
+  t.EndCitation();
   t.MustCreate(kConfigMaps, strict.With({"metadata", "name"}, "b").With("data", Obj({{"other", "1"}})));
   t.MustCreate(client::kSecrets, Obj({{"apiVersion", "v1"},
                                       {"kind", "Secret"},
@@ -136,11 +151,14 @@ BEHAVIOUR("api/policy/takes-parameters") {
                          .With("variables", Arr({Obj({{"name", "size"}, {"expression", "int(object.data.size)"}})}));
   Bind(t, spec,
        kDeny.With("paramRef", Obj({{"name", "limits"}, {"namespace", t.ns()}, {"parameterNotFoundAction", "Deny"}})));
+  t.Cite(
+      "06a46d8367 29a3cb3f2a 337b9bb49f 3b14c42205 46154b86f3 4f2833dfa5 8a8f1403c7 9b883d9bdf d3ee5d0ba1 ffdc20d145");
   t.Eventually("the rule refuses too much", [&] {
     const auto tried = t.Create(kConfigMaps, Config("a", "6"), {.dry_run = true});
     return !tried.ok() && t.Says(tried.error().message(), "failed expression");
   });
   t.MustCreate(kConfigMaps, Config("a", "5"));
+  t.Cite("29a3cb3f2a 4f2833dfa5 8a8f1403c7 9b883d9bdf d3ee5d0ba1");
   t.Step("other parameters");
   t.MustPatch(kind.resource, "limits", client::PatchType::kMerge, Obj({{"spec", Obj({{"most", 4}})}}));
   t.Eventually("they count", [&] { return !t.Create(kConfigMaps, Config("b", "5"), {.dry_run = true}).ok(); });
@@ -163,13 +181,18 @@ BEHAVIOUR("api/policy/takes-parameters-of-custom-kinds") {
 BEHAVIOUR("api/policy/warns-of-fields-that-do-not-exist") {
   const std::string name = t.UniqueName("policy");
   const Value spec = PolicySpec(t, Arr({Rule("object.data.size != ''"), Rule("object.spec.replicas > 1")}));
+  t.Cite("9c2b402aa3");
   t.MustCreate(kValidatingAdmissionPolicies, Object("ValidatingAdmissionPolicy", name, spec));
+  t.Cite("1f3a80df97 4c1417fb6e 657b79f52d db0dca7f74 e64011fc5a");
   const Value checked = t.EventuallyObject(kValidatingAdmissionPolicies, name, "its types have been checked",
                                            [](const Value& now) { return now["status"].Has("typeChecking"); });
   t.ExpectEq(checked["status"]["observedGeneration"], 1, "observedGeneration");
+  t.Cite("1f3a80df97 64bff220f3 db0dca7f74 e64011fc5a");
   const Value& warnings = checked["status"]["typeChecking"]["expressionWarnings"];
   t.ExpectEq(warnings.size(), 1, "warnings");
+  t.Cite("1f3a80df97 3a2eaed55d 64bff220f3 db0dca7f74 e64011fc5a eb5268be70");
   t.ExpectEq(warnings[0]["fieldRef"], "spec.validations[1].expression", "the expression");
+  t.Cite("e948ecb7e1");
   const std::string text = warnings[0]["warning"].str();
   t.Expect(text.starts_with("/v1, Kind=ConfigMap: ") && text.find("undefined field 'spec'") != std::string::npos,
            "it names the kind and the field: " + text);
@@ -190,6 +213,7 @@ BEHAVIOUR("api/policy/warns-where-the-binding-says-so") {
       Bind(t, PolicySpec(t, Arr({Rule("object.data.size == '1'")})), Obj({{"validationActions", Arr({"Warn"})}}));
   const std::string body = api::ToJson(Config("a", "2"));
   std::string warning;
+  t.Cite("a523e65065");
   t.Eventually("a warning comes with the answer", [&] {
     const Exchange answer = Send(t, "POST", PathTo(t, kConfigMaps) + "?dryRun=All",
                                  {.accept = "application/json", .content_type = "application/json", .body = body});
@@ -204,10 +228,13 @@ BEHAVIOUR("api/policy/decides-about-rules-that-fail") {
   const Value rules = Arr({Rule("object.data.none == 'x'"), Rule("object.data.size != '2'")});
   t.Step("with failurePolicy Ignore, only the other rule counts");
   Bind(t, PolicySpec(t, rules).With("failurePolicy", "Ignore"), kDeny);
+  t.Cite("d028d922b8");
   (void)AwaitRefusal(t, Config("a", "2"));
   t.MustCreate(kConfigMaps, Config("a", "1"));
+  t.EndCitation();
   t.Step("with failurePolicy Fail");
   Bind(t, PolicySpec(t, rules), kDeny);
+  t.Cite("131a9b522b 29fc09c128");
   const api::ApiStatus refusal = AwaitRefusal(t, Config("b", "1"));
   t.ExpectSays(refusal.message(), "no such key: none");
 }
@@ -230,6 +257,7 @@ BEHAVIOUR("api/policy/asks-what-users-may-do") {
           .With("roleRef", Obj({{"apiGroup", "rbac.authorization.k8s.io"}, {"kind", "Role"}, {"name", "writer"}}))
           .With("subjects", Arr({subject})));
   Bind(t, PolicySpec(t, rules), kDeny);
+  t.Cite("470ec0db4f 506cf548f6 b94b9030b6");
   t.As({.user = user}, [&] {
     const api::ApiStatus refusal = AwaitRefusalOfPolicy(t, Config("a", "1"));
     t.Expect(refusal.message().find("for-those-who-may-delete-secrets") != std::string::npos, refusal.message());

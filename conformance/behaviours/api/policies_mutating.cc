@@ -63,15 +63,19 @@ BEHAVIOUR("api/policy/changes-objects") {
   const Value variables = Arr({Obj({{"name", "app"}, {"expression", "object.metadata.name + '-app'"}})});
   PutIntoEffect(t, SpecFor(t, "pods", Arr({apply})).With("variables", variables));
   Value pod;
+  t.Cite("11fbb08d5e 49ac64ab62 4c4b269063 6a2dcdd179 9643fffd82 c3691d2254 c6f2c54bd6 fae42472ac");
   t.Eventually("pods are changed", [&] {
     const auto tried = t.Create(client::kPods, Pod("a", Obj({{"own", "yes"}})), {.dry_run = true});
     if (tried.ok()) pod = *tried;
     return pod["metadata"]["labels"].Has("app");
   });
+  t.Cite("11fbb08d5e 36d29e69d8 49ac64ab62 4c4b269063 6a2dcdd179 9643fffd82 c3691d2254 c6f2c54bd6 fae42472ac");
   t.ExpectEq(pod["metadata"]["labels"], Obj({{"own", "yes"}, {"app", "a-app"}}), "labels");
+  t.Cite("11fbb08d5e 36d29e69d8 6a2dcdd179 9643fffd82 c3691d2254");
   t.ExpectEq(pod["spec"]["containers"][0]["workingDir"], "/changed", "a field of an item");
   t.Expect(pod["spec"]["containers"].size() == 1 && !pod["spec"]["containers"][0]["image"].empty(),
            "the rest of the container stays");
+  t.EndCitation();
   t.Step("a Deployment");
   const Value scale = Applies(
       "Object{metadata: Object.metadata{annotations: {'mutated-by': 'admission-policy'}},"
@@ -85,16 +89,19 @@ BEHAVIOUR("api/policy/changes-objects") {
   t.Step("a Job, whose selector the server generates afterwards");
   PutIntoEffect(t, SpecFor(t, "jobs", Arr({Applies("Object{spec: Object.spec{backoffLimit: 13}}")})));
   const Value job = Named("a").With({"spec", "template", "spec"}, Pod("a")["spec"].With("restartPolicy", "Never"));
+  t.Cite("3a111f2269");
   t.Eventually("it has another backoffLimit, and selects its own UID", [&] {
     const auto tried = t.Create(client::kJobs, job, {.dry_run = true});
     return tried.ok() && (*tried)["spec"]["backoffLimit"] == Value(13) &&
            (*tried)["spec"]["selector"]["matchLabels"]["batch.kubernetes.io/controller-uid"] == Value(UidOf(*tried));
   });
+  t.EndCitation();
   t.Step("a JSON patch");
   const Value patch = Patches(
       "[JSONPatch{op: 'test', path: '/data/start', value: 'yes'},"
       " JSONPatch{op: 'add', path: '/data/' + jsonpatch.escapeKey('a.b'), value: string(size(object.data))}]");
   PutIntoEffect(t, SpecFor(t, "configmaps", Arr({patch})));
+  t.Cite("5f90ff4fa9 8bdf897278 ad0caf443a f2e833a9a9");
   AwaitData(t, ConfigMap("a", Obj({{"start", "yes"}})), Obj({{"start", "yes"}, {"a.b", "1"}}));
   const Value other = Obj({{"start", "no"}});
   t.ExpectEq(t.MustCreate(kConfigMaps, ConfigMap("b", other))["data"], other, "what the test of the patch spares");
@@ -105,8 +112,10 @@ BEHAVIOUR("api/policy/mutations-must-have-their-type") {
     const Value policy = Named(t.UniqueName("change")).With("spec", SpecFor(t, "configmaps", Arr({mutation})));
     return t.Create(kMutatingAdmissionPolicies, policy, {.dry_run = true});
   };
+  t.Cite("5d354ec2bd");
   for (const char* expression : {"[]", "[1]", "object.x", "[object.x]"})
     t.ExpectInvalid(create(Patches(expression)), "spec.mutations[0].jsonPatch.expression", "must evaluate to");
+  t.EndCitation();
   for (const char* expression : {"object.x", "{}", "Object.spec{}", "true ? Object{} : object"})
     t.ExpectInvalid(create(Applies(expression)), "spec.mutations[0].applyConfiguration.expression", "must evaluate to");
   for (const char* expression : {"object.x ? [JSONPatch{op: 'add'}] : []", "object.x ? [] : [JSONPatch{op: 'add'}]",
@@ -123,6 +132,7 @@ BEHAVIOUR("api/policy/changes-objects-again") {
   PutIntoEffect(t, SpecFor(t, "configmaps", adds("late", "seen")).With("reinvocationPolicy", "IfNeeded"), "a");
   PutIntoEffect(t, SpecFor(t, "configmaps", adds("late", "missed")), "b");
   PutIntoEffect(t, SpecFor(t, "configmaps", adds("start", "late")), "c");
+  t.Cite("961f3dbb54 cc991d5420 e7b660a2e6");
   AwaitData(t, ConfigMap("a", Obj({{"start", "yes"}})), Obj({{"start", "yes"}, {"late", "yes"}, {"seen", "yes"}}));
 }
 
@@ -142,12 +152,14 @@ BEHAVIOUR("api/policy/changes-must-be-possible") {
       Applies("Object{spec: Object.spec{containers: [Object.spec.containers{name: 'c', args: ['x']}]}}");
   PutIntoEffect(t, SpecFor(t, "pods", Arr({replaces})));
   api::ApiStatus refusal;
+  t.Cite("24fb4edd0a dfa948c0b3");
   t.Eventually("pods are refused", [&] {
     const auto tried = t.Create(client::kPods, Pod("a"), {.dry_run = true});
     if (!tried.ok()) refusal = tried.error();
     return !tried.ok();
   });
   t.ExpectEq(int64_t{refusal.code()}, int64_t{403}, "code");
+  t.EndCitation();
   t.ExpectSays(refusal.message(), "may not mutate atomic arrays, maps or structs: .spec.containers[0].args");
 }
 

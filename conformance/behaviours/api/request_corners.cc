@@ -84,6 +84,7 @@ BEHAVIOUR("api/webhook/undecodable-patch-can-be-ignored") {
   const Value hook = webhook.Hook("garbled", Arr({"CREATE"}), Arr({"configmaps"}));
   Configure(t, WebhookKind::kMutating, Arr({hook.With("failurePolicy", "Ignore")}));
   api::ApiStatus refusal;
+  t.Cite("513eb455c3 fdf12a58bc");
   t.Eventually("the webhook is called", [&] {
     refusal = RefusalOf(t, kConfigMaps, ConfigMap("a"));
     return !webhook.questions().empty();

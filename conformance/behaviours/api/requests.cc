@@ -74,6 +74,7 @@ BEHAVIOUR("api/request/managers-have-short-names") {
 BEHAVIOUR("api/request/version-of-the-future-is-504") {
   const Value made = t.MustCreate(kConfigMaps, ConfigMap("a"));
   const std::string path = PathTo(t, kConfigMaps, "a") + "?resourceVersion=";
+  t.Cite("07b990eb29 36c7231c77 7a7f776c43 a204649713");
   t.ExpectEq(MustSend(t, "GET", path + VersionOf(made), 200).body, made, "an object that is as new as asked");
   t.Once([&] {
     const std::string future = std::to_string(ParseInt(VersionOf(made)).value_or(0) + 1'000'000);
@@ -135,9 +136,11 @@ BEHAVIOUR("api/apply/names-its-type") {
 BEHAVIOUR("api/patch/that-makes-no-object-is-422") {
   const Value made = t.MustCreate(kReplicaSets, ReplicaSet("web", 0, Obj({{"app", "web"}})));
   const Value words = Obj({{"spec", Obj({{"replicas", "many"}})}});
+  t.Cite("7cbed6ae4f");
   for (PatchType type : {PatchType::kMerge, PatchType::kStrategic}) {
     ExpectCause(t, t.MustFail(t.Patch(kReplicaSets, "web", type, words), 422, "Invalid"), "patch", "FieldValueInvalid");
   }
+  t.EndCitation();
   t.Step("an unknown operation");
   t.ExpectError(t.Patch(kReplicaSets, "web", PatchType::kJson, Arr({Obj({{"op", "jump"}, {"path", "/spec"}})})), 422,
                 "Invalid");

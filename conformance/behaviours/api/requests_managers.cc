@@ -46,11 +46,14 @@ void ExpectMalformed(Context& t, const api::ApiResult<Value>& result, std::strin
 BEHAVIOUR("api/managers/of-a-new-object-is-who-made-it") {
   const Value config = ConfigMap("a", Obj({{"k", "1"}}));
   const Value made = t.Must(t.Create(kConfigMaps, config, By("ann")), "create by ann");
+  t.Cite("0d120165d9 362fc033c7 5cd5214ddc e02484ec43");
   t.ExpectEq(FieldsOf(made, "ann")["f:data"], Json(R"({".":{},"f:k":{}})"), "ann's data");
+  t.Cite("0d120165d9 e02484ec43");
   const Value& entry = EntryOf(made, "ann");
   t.ExpectEq(entry["operation"], "Update", "the operation");
   t.ExpectEq(entry["apiVersion"], "v1", "the version");
   t.ExpectEq(entry["fieldsType"], "FieldsV1", "the type of the fields");
+  t.EndCitation();
   // Admission comes between the two, and may take its time.
   t.Expect(!entry["time"].empty() && entry["time"].str() <= made.At({"metadata", "creationTimestamp"}).str(),
            "the time is that of the request: " + entry["time"].str());
@@ -63,9 +66,11 @@ BEHAVIOUR("api/managers/of-a-new-object-is-who-made-it") {
 BEHAVIOUR("api/managers/updates-and-patches-take-what-they-change") {
   const Value made =
       t.Must(t.Create(kConfigMaps, ConfigMap("a", Obj({{"one", "1"}, {"two", "2"}})), By("ann")), "create by ann");
+  t.Cite("2b374203b1 665b4fe31b e02484ec43");
   const Value updated = t.Must(t.Update(kConfigMaps, made.With({"data", "two"}, "3"), "", By("bob")), "update by bob");
   t.ExpectEq(FieldsOf(updated, "ann")["f:data"], Json(R"({".":{},"f:one":{}})"), "ann's data after bob's update");
   t.ExpectEq(FieldsOf(updated, "bob")["f:data"], Json(R"({"f:two":{}})"), "bob's data");
+  t.Cite("2b374203b1 e02484ec43");
   const Value patch = Obj({{"data", Obj({{"one", nullptr}, {"three", "3"}})}});
   const Value patched = t.Must(t.Patch(kConfigMaps, "a", PatchType::kMerge, patch, "", By("carl")), "patch by carl");
   t.ExpectEq(FieldsOf(patched, "ann")["f:data"], Json("{}"), "ann's data after carl's patch");

@@ -75,6 +75,7 @@ Context::ApiResult ApplyData(Context& t, const std::string& manager, std::string
 
 BEHAVIOUR("api/apply/atomic-fields-are-shared-and-taken-whole") {
   const OwnKind kind = DefineFieldTypes(t);
+  t.Cite("18bb51840c 74c695bc19 7a5ec4bd8b 879fbe6e2a");
   for (const auto& [field, one, two, unset] : {std::tuple("id", "one", "two", "none"),
                                                {"list", "[1]", "[2]", ""},
                                                {"atomicMap", "{a: 1}", "{b: 2}", ""},
@@ -92,15 +93,18 @@ BEHAVIOUR("api/apply/atomic-fields-are-shared-and-taken-whole") {
 
 BEHAVIOUR("api/apply/items-have-their-own-managers") {
   const OwnKind kind = DefineFieldTypes(t);
+  t.Cite("879fbe6e2a");
   CheckApplySteps(t, kind, "map",
                   {{"ann", "{a: 1, b: 2}", "{a: 1, b: 2}"},
                    {"bob", "{b: 2, c: 3}", "{a: 1, b: 2, c: 3}"},
                    {"ann", "", "{b: 2, c: 3}"}});
+  t.EndCitation();
   CheckApplySteps(t, kind, "set",
                   {{"ann", "[1, 2]", "[1, 2]"},
                    {"bob", "[2, 3]", "[1, 2, 3]"},
                    {"ann", "", "[2, 3]"},
                    {"bob", "[3, 4, 2]", "[3, 4, 2]"}});
+  t.Cite("0b34558b6a a3b59175a6");
   CheckApplySteps(t, kind, "keyed",
                   {{"ann", "[{k: 1, a: 1}]", "[{k: 1, l: 0, a: 1}]"},
                    {"bob", "[{k: 1, l: 0, a: 2}]", nullptr},
@@ -119,7 +123,9 @@ BEHAVIOUR("api/apply/reports-all-conflicts-and-forgets-removed-fields") {
   patch("{d: old}");
   const api::ApiStatus conflict =
       t.MustFail(ApplyData(t, "bob", "{a: new, b: new, c: new, d: new, e: new}"), 409, "Conflict", "4 conflicts");
+  t.Cite("b66ecdbc6f");
   for (const char* field : {".data.a", ".data.b", ".data.c", ".data.d"}) ExpectCause(t, conflict, field);
+  t.EndCitation();
   patch("{a: null, c: null}");
   t.ExpectEq(t.Must(ApplyData(t, "eve", "{a: new, c: new}"), "apply the removed keys")["data"],
              Parsed("{a: new, b: old, c: new, d: old}"), "data");
@@ -140,7 +146,9 @@ BEHAVIOUR("api/apply/takes-over-from-client-side-apply") {
 }
 
 BEHAVIOUR("api/custom/subresources-write-and-own-only-their-fields") {
+  t.Cite("b2b9978d1f");
   const OwnKind kind = DefineFieldTypes(t);
+  t.EndCitation();
   const auto apply = [&](const char* manager, const char* subresource, int size) {
     const Value object = kind.Object("a", "{}");
     return t.Patch(kind.resource, "a", PatchType::kApply,
@@ -152,9 +160,11 @@ BEHAVIOUR("api/custom/subresources-write-and-own-only-their-fields") {
     t.ExpectEq(Arr({object["spec"]["size"], object["status"]["size"], object["metadata"]["generation"]}),
                Parsed(values), "spec.size, status.size and the generation");
   };
+  t.Cite("de9561c462");
   expect(apply("user", "", 1), "[1, null, 1]");
   expect(apply("operator", "status", 2), "[1, 2, 1]");
   expect(apply("user", "", 3), "[3, 2, 2]");
+  t.EndCitation();
   t.ExpectConflict(apply("user", "status", 4), ".status.size");
   t.ExpectInvalid(apply("user", "", -1), ".spec.size", "non-negative");
   t.ExpectInvalid(apply("operator", "status", -1), ".status.size", "non-negative");

@@ -18,6 +18,7 @@ BEHAVIOUR("api/discovery/storage-version-hash-follows-the-storage-version") {
     hash = hash_in("v1");
     return !hash.empty() && hash_in("v2") == hash;
   };
+  t.Cite("f7cd65c074");
   t.Eventually("both versions have the same hash", have_same_hash);
   const std::string before = hash;
   t.Must(things::Redefine(t, kind, Arr({first.With("storage", false), second})), "make v2 the storage version");

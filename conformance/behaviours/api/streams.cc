@@ -70,6 +70,7 @@ void AwaitEnd(Context& t, const client::Socket& socket) {
 }  // namespace
 
 BEHAVIOUR("api/streams/watch-by-websocket-tells-the-same") {
+  t.Cite("1ceb4837dc");
   t.Once([&] {
     const std::string start = ListVersion(t);
     const auto socket = Open(t, WatchFrom(t, start));
@@ -187,6 +188,7 @@ BEHAVIOUR("api/streams/exec-takes-input-by-channel") {
 
 BEHAVIOUR("api/streams/ports-are-forwarded-by-channels") {
   StartEcho(t);
+  t.Cite("b79c35024f");
   t.Once([&] {
     for (const char* protocol : {"v4.channel.k8s.io", "v4.base64.channel.k8s.io"}) {
       const auto ports = Open(t, PodPath(t, "portforward?ports=80&ports=80"), protocol);
@@ -209,6 +211,7 @@ BEHAVIOUR("api/streams/a-node-proxy-reaches-its-kubelet") {
   if (ready == nodes.end()) t.NotApplicable("no node is ready");
   const std::string node = NameOf(*ready);
   const auto at = [&](const std::string& path) { return "/api/v1/nodes/" + node + "/proxy/" + path; };
+  t.Cite("22e4e11ed3 7bbad6e4fc a91640fb58 e8a3636bbf ec88b9dde2 fd0ae10945");
   t.Once([&] {
     t.ExpectEq(MustSend(t, "GET", at("healthz"), 200).text, "ok", "healthz");
     const Exchange metrics = MustSend(t, "GET", at("metrics"), 200, {.accept = "text/plain"});
@@ -218,6 +221,7 @@ BEHAVIOUR("api/streams/a-node-proxy-reaches-its-kubelet") {
     t.ExpectEq(MustSend(t, "GET", at("pods"), 200).body["kind"], "PodList", "the kind of pods");
     MustSend(t, "GET", "/api/v1/nodes/" + t.UniqueName("none") + "/proxy/healthz", 404);
   });
+  t.EndCitation();
   const std::string user = NewUser(t);
   t.As({.user = user}, [&] { MustSend(t, "GET", at("healthz"), 403); });
 }

@@ -40,12 +40,14 @@ BEHAVIOUR("api/forms/times-of-all-years-survive-each-encoding") {
                               .With("firstTimestamp", time + "Z")
                               .With("series", Obj({{"count", 2}, {"lastObservedTime", time + ".000007Z"}}));
       const std::string body = sent == kJson ? api::ToJson(event) : api::EncodeProtobuf(kind, event);
+      t.Cite("0f79b216cd");
       MustSend(t, "POST", PathTo(t, client::kEvents), 201, {.content_type = std::string(sent), .body = body});
       for (const std::string_view asked : {std::string_view(kJson), api::kProtobufMediaType}) {
         const Value read = Read(t, PathTo(t, client::kEvents, name), asked);
         t.ExpectEq(read["firstTimestamp"], event["firstTimestamp"], "the time in " + std::string(asked));
         t.ExpectEq(read["series"], event["series"], "the time with microseconds in " + std::string(asked));
       }
+      t.EndCitation();
     }
   }
 }
@@ -56,7 +58,9 @@ BEHAVIOUR("api/forms/times-of-all-years-are-returned-in-utc") {
                                      {"3000-01-01T01:00:00", "2999-12-31T23:00:00"}}) {
     const Value lease = Named("a").With({"spec", "acquireTime"}, sent + std::string(".000007+02:00"));
     const Value made = t.Must(t.Create(kLeases, lease, {.dry_run = true}), "create a Lease");
+    t.Cite("0d9e2e250e");
     t.ExpectEq(made["spec"]["acquireTime"], stored + std::string(".000007Z"), "acquireTime");
+    t.EndCitation();
   }
 }
 

@@ -91,17 +91,24 @@ BEHAVIOUR("api/watch/delivers-each-change-once-in-order") {
   Stream second(t, {.label_selector = kMine, .resource_version = ListVersion(t)});
   std::vector<std::string> versions;
   versions.push_back(VersionOf(t.MustCreate(kConfigMaps, Labelled("a"))));
+  t.Cite("bd750ac35a");
   for (int i = 0; i < 20; ++i) {
     versions.push_back(VersionOf(t.MustPatch(kConfigMaps, "a", PatchType::kMerge, OfData(std::to_string(i)))));
   }
+  t.EndCitation();
   versions.push_back(VersionOf(t.MustCreate(kConfigMaps, Labelled("b"))));
   t.MustDelete(kConfigMaps, "a");
+  t.Cite("322fa58b38 7cc6e4b473 80aa9d1a45 8e29698582 b86b6189e7 e33d06584f e87d58b9f8");
   std::vector<WatchRecord> changes = stream.Await(versions.size() + 1);
   std::string expected = "ADDED a";
   for (int i = 0; i < 20; ++i) expected += ", MODIFIED a";
   t.ExpectEq(stream.Text(), expected + ", ADDED b, DELETED a", "the changes");
+  t.Cite(
+      "1ceb4837dc 322fa58b38 50471e135b 7cc6e4b473 80aa9d1a45 8e29698582 b86b6189e7 bcedd8573a e33d06584f e87d58b9f8");
   for (size_t i = 0; i < versions.size(); ++i) t.ExpectEq(VersionOf(changes[i].object), versions[i], "a version");
+  t.Cite("25bd420131 97669b1e8c b86b6189e7 d06c1312e3 fbd46e0589");
   t.ExpectEq(changes.back().object.At({"data", "k"}), "19", "the deleted object's last state");
+  t.EndCitation();
   t.Expect(ParseInt(VersionOf(changes.back().object)).value_or(0) > ParseInt(versions.back()).value_or(0),
            "DELETED carries the version of the delete");
   t.Step("nothing follows, and a second watcher saw the same");
@@ -116,6 +123,7 @@ BEHAVIOUR("api/watch/resumes-from-any-version") {
   for (int i = 0; i < 5; ++i) {
     versions.push_back(VersionOf(t.MustPatch(kConfigMaps, "a", PatchType::kMerge, OfData(std::to_string(i)))));
   }
+  t.Cite("06c254a5da 07b990eb29 0ec8532f4d 7a7f776c43 7cc6e4b473 807909f627 8e29698582 903a442b31 d8217abf3d");
   for (size_t from = 0; from + 1 < versions.size(); ++from) {
     Stream stream(t, {.label_selector = kMine, .resource_version = versions[from]});
     std::vector<WatchRecord> changes = stream.Await(versions.size() - 1 - from);
@@ -131,9 +139,12 @@ BEHAVIOUR("api/watch/without-version-starts-with-what-is-there") {
   t.MustCreate(kConfigMaps, Labelled("a"));
   t.MustCreate(kConfigMaps, Labelled("b"));
   Stream stream(t, {.label_selector = kMine});
+  t.Cite("037c8e9072 4869a7a8d1 a12c41b9c5");
   stream.Await(2);
   t.ExpectEq(stream.Sorted(), "ADDED a, ADDED b", "the existing objects");
+  t.EndCitation();
   t.MustCreate(kConfigMaps, Labelled("c"));
+  t.Cite("0f8fef5179");
   stream.Await(3);
   t.ExpectEq(stream.Sorted(), "ADDED a, ADDED b, ADDED c", "with the new object");
 }
@@ -146,11 +157,13 @@ BEHAVIOUR("api/watch/bookmark-ends-the-initial-events") {
     stream.Changes();
     return !stream.raw().empty() && stream.raw().back().type == client::EventType::kBookmark;
   };
+  t.Cite("c0e68cc7a3");
   t.Eventually("a bookmark after the initial events", ended);
   t.ExpectEq(stream.Sorted(), "ADDED a, ADDED b", "before the bookmark");
   const Value& bookmark = stream.raw().back().object;
   t.ExpectEq(bookmark["kind"], "ConfigMap", "the bookmark's kind");
   t.ExpectEq(bookmark.At({"metadata", "annotations", kInitialEnd}), "true", "the annotation initial-events-end");
+  t.Cite("399ac6fa9c");
   t.Expect(ParseInt(VersionOf(bookmark)).value_or(0) >= ParseInt(VersionOf(last)).value_or(1),
            "the bookmark's version covers what was sent: " + VersionOf(bookmark));
   t.Step("go on from the bookmark");
@@ -162,6 +175,7 @@ BEHAVIOUR("api/watch/bookmark-ends-the-initial-events") {
 
 BEHAVIOUR("api/watch/initial-events-need-bookmarks-and-a-match") {
   std::string path = PathTo(t, kConfigMaps) + "?watch=true&timeoutSeconds=1&sendInitialEvents=true";
+  t.Cite("51568da968");
   for (const char* rest : {"", "&allowWatchBookmarks=true"}) {
     api::ApiStatus refused = api::ApiStatus::FromValue(MustSend(t, "GET", path + rest, 422).body);
     t.ExpectEq(refused.reason(), "Invalid", "the reason");
@@ -203,8 +217,10 @@ BEHAVIOUR("api/watch/of-one-namespace-or-of-all") {
   const std::string mark = t.UniqueName("mark");
   const std::string version = ListVersion(t);
   const Value object = WithLabels(ConfigMap("a"), Obj({{"kp", mark}}));
+  t.Cite("1593917364 367b813e3c 9edfadb004 be1e5e594a d76e6eb92f f0d0d449a8");
   t.Must(t.CreateAt({kConfigMaps, other, "", ""}, object), "create there");
   t.MustCreate(kConfigMaps, object);
+  t.EndCitation();
   const auto told = [&](const std::string& path) {
     const std::string query = "?watch=true&timeoutSeconds=3&labelSelector=kp%3D" + mark + "&resourceVersion=" + version;
     std::vector<std::string> namespaces;
@@ -214,7 +230,9 @@ BEHAVIOUR("api/watch/of-one-namespace-or-of-all") {
     }
     return Join(namespaces, ", ");
   };
+  t.Cite("822ee3c5e8 d76e6eb92f");
   t.ExpectEq(told(PathTo(t, kConfigMaps)), t.ns(), "the namespaces in the watch of one namespace");
+  t.Cite("d76e6eb92f");
   t.ExpectEq(told("/api/v1/configmaps"), other + ", " + t.ns(),
              "the namespaces in the watch of all, in the order of changes");
 }
@@ -224,6 +242,7 @@ BEHAVIOUR("api/watch/ends-in-order-after-its-time") {
   t.MustCreate(kConfigMaps, Labelled("a"));
   t.MustPatch(kConfigMaps, "a", PatchType::kMerge, OfData("1"));
   std::string query = "?watch=true&timeoutSeconds=3&labelSelector=kp%3Dwatch&resourceVersion=" + version;
+  t.Cite("0bc3042a53 29734a9efb");
   Exchange answer = MustSend(t, "GET", PathTo(t, kConfigMaps) + query, 200);
   t.Expect(answer.headers.Get("content-type").starts_with("application/json"), "the stream is application/json");
   std::string types;

@@ -146,15 +146,20 @@ BEHAVIOUR("api/conversion/objects-have-all-versions") {
   const TwoVersions kind = Define(t, webhook);
   t.MustCreate(kind.first, kind.Object("a", "web:80"));
   t.Step("the other version");
+  t.Cite("3e25a70efe 52e66730ac 8a0552ae4a ca2f4c2d1d f093ef75e0 fb851d545f fd6370ea7b");
   const Value read = t.MustGet(kind.second, "a");
   t.ExpectEq(read["apiVersion"], kind.second.GroupVersion(), "apiVersion");
   t.ExpectEq(read["host"], "web", "host");
   t.ExpectEq(read["port"], "80", "port");
+  t.Cite("3e25a70efe 52e66730ac 8a0552ae4a fb851d545f fd6370ea7b");
   const Value& request = webhook.questions().back()["request"];
   t.ExpectEq(request["desiredAPIVersion"], kind.second.GroupVersion(), "the version that the webhook is asked for");
+  t.Cite("3e25a70efe 52e66730ac fd6370ea7b");
   t.Step("a write in the other version");
+  t.Cite("3e25a70efe 52e66730ac e614a416a4 fd6370ea7b");
   t.MustUpdate(kind.second, read.With("port", "81"));
   t.ExpectEq(t.MustGet(kind.first, "a")["host"], "web:81", "host in v1");
+  t.Cite("52e66730ac fd6370ea7b");
   const Value other = kind.Object("b", "db").With("apiVersion", kind.second.GroupVersion()).With("port", "5432");
   t.ExpectEq(t.MustCreate(kind.second, other)["port"], "5432", "port of a new object");
   t.ExpectEq(t.MustGet(kind.first, "b")["host"], "db:5432", "host in v1");
@@ -163,6 +168,7 @@ BEHAVIOUR("api/conversion/objects-have-all-versions") {
   t.Step("a deletion in the other version");
   t.MustDelete(kind.second, "b");
   t.EventuallyGone(kind.first, "b");
+  t.EndCitation();
   Leave(t, kind);
 }
 
@@ -173,6 +179,7 @@ BEHAVIOUR("api/conversion/lists-mix-stored-versions") {
   t.Step("new objects are stored as v2");
   const Value change = Arr({Obj({{"op", "replace"}, {"path", "/spec/versions/0/storage"}, {"value", false}}),
                             Obj({{"op", "replace"}, {"path", "/spec/versions/1/storage"}, {"value", true}})});
+  t.Cite("7d65fbb59d");
   t.MustPatch(kCustomResourceDefinitions, kind.definition, client::PatchType::kJson, change);
   t.ExpectEq(t.MustGet(kCustomResourceDefinitions, kind.definition)["status"]["storedVersions"], Arr({"v1", "v2"}),
              "storedVersions");
@@ -184,6 +191,7 @@ BEHAVIOUR("api/conversion/lists-mix-stored-versions") {
   };
   t.ExpectEq(all(kind.second, "port"), "80 5432 ", "ports in v2");
   t.ExpectEq(all(kind.first, "host"), "web:80 db:5432 ", "hosts in v1");
+  t.EndCitation();
   t.Eventually("a list from the cache selects both objects by the label that the webhook adds", [&] {
     return t.MustList(kind.second, {.label_selector = "converted=yes", .resource_version = "0"}).size() == 2;
   });
@@ -194,6 +202,7 @@ BEHAVIOUR("api/conversion/watches-tell-their-version") {
   const OwnWebhook webhook(t, Converted);
   const TwoVersions kind = Define(t, webhook);
   t.MustCreate(kind.first, kind.Object("a", "web:80"));
+  t.Cite("e8d8dc93c6");
   const auto watcher = t.Watch(kind.second);
   t.Eventually("the object that was there", [&] { return !watcher->events().empty(); });
   t.ExpectEq(watcher->events()[0].object["port"], "80", "port");
@@ -205,6 +214,7 @@ BEHAVIOUR("api/conversion/watches-tell-their-version") {
     t.ExpectEq(object["apiVersion"], kind.second.GroupVersion(), "apiVersion");
     t.ExpectEq(object["port"], "81", "port");
   }
+  t.EndCitation();
   Leave(t, kind);
 }
 
@@ -215,11 +225,13 @@ BEHAVIOUR("api/conversion/managers-conflict-across-versions") {
   t.Step("another value for a field that has another name in v1");
   t.ExpectConflict(Apply(t, kind.second, "new", Obj({{"owner", "bob"}})), ".admin");
   const Value forced = t.Must(Apply(t, kind.second, "new", Obj({{"owner", "bob"}}), {.force = true}), "force it");
+  t.Cite("517bbf0bc0 8fa8f74f4d");
   t.ExpectEq(OwnersOf(forced), "new v2: f:owner, old v1: f:host", "managers");
   t.Step("an update in v2 takes a field from its manager in v1");
   t.Must(t.Patch(kind.second, "a", client::PatchType::kMerge, Obj({{"port", "81"}}), "", {.field_manager = "edit"}),
          "patch in v2");
   t.ExpectEq(OwnersOf(t.MustGet(kind.first, "a")), "edit v2: f:port, new v2: f:owner", "managers");
+  t.EndCitation();
   t.Step("a field with the same name that does not change in v2");
   t.Must(Apply(t, kind.second, "host", Obj({{"host", "web"}})), "share the host");
   const Context::ApiResult conflict = Apply(t, kind.first, "old", Obj({{"host", "web:82"}}));
@@ -271,8 +283,11 @@ BEHAVIOUR("api/conversion/fails-with-its-webhook") {
     mood = Mood::kFine;
     t.MustGet(kind.second, name);
   };
+  t.Cite("f093ef75e0");
   fails(Mood::kRefuses, "a", "failed: no-such-port");
+  t.Cite("ca2f4c2d1d");
   fails(Mood::kForgets, "b", "returned 0 objects, expected 1");
+  t.EndCitation();
   fails(Mood::kRenames, "c", "must have the same name: c != other");
   Leave(t, kind);
 }

@@ -53,17 +53,20 @@ BEHAVIOUR("api/webhook/failures-refuse-or-are-ignored") {
   Configure(t, WebhookKind::kValidating, Arr({hook}));
   (void)AwaitWebhookRefusal(t, kConfigMaps, ConfigMap("a"));
   const std::string start = "Internal error occurred: failed calling webhook \"failing.example.com\": ";
+  t.Cite("0b29d605a8 19eb89eaa3 d9f97b9799");
   for (const Failure& failure : failures) {
     current = failure.name;
     const std::string message = RefusalOf(t, kConfigMaps, ConfigMap("a")).message();
     t.ExpectSays(message, start);
     t.ExpectSays(message, failure.why);
   }
+  t.EndCitation();
   t.Step("with failurePolicy Ignore");
   const OwnWebhook ignored(t, [](const Value&) { return WebhookAnswer{.body = "hello", .delay = {}}; });
   current = "";
   Configure(t, WebhookKind::kValidating,
             Arr({ignored.Hook("ignored", kCreate, Arr({"secrets"})).With("failurePolicy", "Ignore")}));
+  t.Cite("0c25bd1af6 3d6f11b587 7d1515b64b");
   t.Eventually("it is asked", [&] {
     t.Expect(RefusalOf(t, client::kSecrets, Named("a")).ok(), "its failure does not matter");
     return !ignored.questions().empty();
@@ -75,6 +78,7 @@ BEHAVIOUR("api/webhook/must-be-who-it-is-trusted-to-be") {
   const OwnWebhook other(t, Allow);
   const Value hook = webhook.Hook("strange", kCreate, kObjects);
   Configure(t, WebhookKind::kValidating, Arr({hook.With({"clientConfig", "caBundle"}, other.server().CaBundle())}));
+  t.Cite("0ef0e5157e");
   const api::ApiStatus refusal = AwaitWebhookRefusal(t, kConfigMaps, ConfigMap("a"));
   t.ExpectSays(refusal.message(), "tls: failed to verify certificate: x509: ");
   t.Expect(webhook.questions().empty(), "the webhook learns nothing");
@@ -92,8 +96,10 @@ BEHAVIOUR("api/webhook/that-cannot-be-reached-closes-the-door") {
                           {"sideEffects", "None"},
                           {"admissionReviewVersions", Arr({"v1"})}});
   Configure(t, WebhookKind::kValidating, Arr({hook}));
+  t.Cite("0c25bd1af6 4a2463b92e e2b8f5d73b f20be713ed");
   const api::ApiStatus refusal = AwaitWebhookRefusal(t, kConfigMaps, ConfigMap("a"));
   t.ExpectEq(int64_t{refusal.code()}, int64_t{500}, "code");
+  t.EndCitation();
   t.ExpectSays(refusal.message(), "service \"none\" not found");
 }
 
@@ -105,8 +111,10 @@ BEHAVIOUR("api/webhook/has-its-time") {
   });
   const Value hook = webhook.Hook("slow", kCreate, kObjects).With("timeoutSeconds", 1);
   const std::string name = Configure(t, WebhookKind::kValidating, Arr({hook}));
+  t.Cite("0c25bd1af6 19eb89eaa3 2f019bd0dd 790d4b2288 b39f0e158c");
   const api::ApiStatus refusal = AwaitWebhookRefusal(t, kConfigMaps, ConfigMap("a"));
   t.ExpectSays(refusal.message(), "?timeout=1s\": context deadline exceeded");
+  t.Cite("0c25bd1af6 2f019bd0dd 790d4b2288 b39f0e158c");
   const auto set = [&](std::string_view field, const Value& value) {
     t.MustPatch(client::kValidatingWebhookConfigurations, name, client::PatchType::kJson,
                 Arr({Obj({{"op", "replace"}, {"path", "/webhooks/0/" + std::string(field)}, {"value", value}})}));
@@ -115,6 +123,7 @@ BEHAVIOUR("api/webhook/has-its-time") {
   t.Step("where its failure does not matter");
   set("failurePolicy", "Ignore");
   t.Eventually("the request goes on without it", is_accepted);
+  t.Cite("2f019bd0dd");
   t.Step("with enough time");
   set("timeoutSeconds", 20);
   set("failurePolicy", "Fail");
@@ -145,6 +154,7 @@ BEHAVIOUR("api/webhook/dry-runs-have-no-side-effects") {
   const Value effective = webhook.Hook("acts", kCreate, kObjects).With("sideEffects", "NoneOnDryRun");
   Configure(t, WebhookKind::kValidating, Arr({effective, marker.Hook("marker", kCreate, Arr({"secrets"}))}));
   (void)AwaitWebhookRefusal(t, client::kSecrets, Named("a"));
+  t.Cite("addd69350e bf523aee44");
   t.Expect(t.Create(kConfigMaps, ConfigMap("a"), {.dry_run = true}).ok(), "a dry run");
   t.ExpectEq(webhook.questions().back()["request"]["dryRun"], true, "the webhook is told");
   t.MustCreate(kConfigMaps, ConfigMap("a"));
@@ -158,6 +168,7 @@ BEHAVIOUR("api/webhook/warns-clients") {
   });
   Configure(t, WebhookKind::kValidating, Arr({webhook.Hook("warns", kCreate, kObjects)}));
   std::string warning;
+  t.Cite("7b1a40f4db");
   t.Eventually("a warning comes with the answer", [&] {
     const Exchange answer =
         Send(t, "POST", PathTo(t, kConfigMaps) + "?dryRun=All",
@@ -179,9 +190,13 @@ BEHAVIOUR("api/webhook/configurations-get-defaults-and-are-checked") {
                     Named(t.UniqueName("hook")).With("webhooks", Arr({webhook})), {.dry_run = true});
   };
   const Value filled = t.Must(create(hook), "configure it")["webhooks"][0];
+  t.Cite("49b9c0f03a 7610cc8395 f7e2724f25");
   t.ExpectEq(filled["failurePolicy"], "Fail", "failurePolicy");
+  t.Cite("27e55bbaa4 94f0d4ef6c c148996ede");
   t.ExpectEq(filled["matchPolicy"], "Equivalent", "matchPolicy");
+  t.Cite("09d5620e3e da08cd199a");
   t.ExpectEq(filled["timeoutSeconds"], 10, "timeoutSeconds");
+  t.EndCitation();
   t.ExpectInvalid(create(hook.With("timeoutSeconds", 31)), "webhooks[0].timeoutSeconds");
   t.ExpectInvalid(create(hook.Without("sideEffects")), "webhooks[0].sideEffects");
   t.ExpectInvalid(create(hook.With({"clientConfig", "url"}, "https://webhook.test/check?a=b")),

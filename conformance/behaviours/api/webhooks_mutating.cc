@@ -32,18 +32,27 @@ BEHAVIOUR("api/webhook/changes-objects-in-turn") {
   t.Step("configurations by their names, and webhooks in their order");
   Configure(t, WebhookKind::kMutating, Arr({second.Hook("second", operations, resources)}), "b");
   const std::string name = Configure(t, WebhookKind::kMutating, Arr({first.Hook("first", operations, resources)}), "a");
+  t.Cite(
+      "00f13406f8 2d9b050f80 61b37fd3f8 6684539e57 66eb5ab678 6905ce0b34 7ecf666cfa 9ca82a5a58 a1d7a04d3b ac5c6fe7a3 "
+      "ca22e00a98 dfa0befa1e e9b36be62b e9f1c9e80e");
   t.Eventually("both are in effect", [&] {
     const auto tried = t.Create(kConfigMaps, ConfigMap("a", kStart), {.dry_run = true});
     return tried.ok() && (*tried)["data"] == Obj({{"start", "yes"}, {"one", "yes"}, {"two", "yes"}});
   });
+  t.Cite(
+      "1641e9f263 2d9b050f80 61b37fd3f8 6684539e57 66eb5ab678 6905ce0b34 6e3aa29dd8 7ecf666cfa 9ca82a5a58 a1d7a04d3b "
+      "ac5c6fe7a3 ca22e00a98 df41ca8994 dfa0befa1e e9b36be62b e9f1c9e80e");
   t.MustCreate(kConfigMaps, ConfigMap("a", kStart));
   t.ExpectEq(t.MustGet(kConfigMaps, "a")["data"], Obj({{"start", "yes"}, {"one", "yes"}, {"two", "yes"}}),
              "what is stored");
+  t.Cite("1641e9f263 6e3aa29dd8");
   t.Step("a change");
   t.MustCreate(kConfigMaps, ConfigMap("b", Obj({{"other", "yes"}})));
   t.MustPatch(kConfigMaps, "b", client::PatchType::kMerge, Obj({{"data", kStart}}));
   t.ExpectEq(t.MustGet(kConfigMaps, "b")["data"]["two"], "yes", "the last key after a patch");
+  t.EndCitation();
   t.Step("it is about updates only");
+  t.Cite("6ad4412453");
   t.MustPatch(kMutatingWebhookConfigurations, name, client::PatchType::kJson,
               Arr({Obj({{"op", "replace"}, {"path", "/webhooks/0/rules/0/operations"}, {"value", Arr({"UPDATE"})}})}));
   t.Eventually("new objects stay as they are", [&] {
@@ -96,11 +105,14 @@ BEHAVIOUR("api/webhook/is-asked-again-after-changes") {
   const Value other = second.Hook("second", Arr({"CREATE"}), resources);
   t.Step("with reinvocationPolicy Never");
   const std::string name = Configure(t, WebhookKind::kMutating, Arr({curious, other}));
+  t.Cite("2bc472944b 9e9f615fb7");
   t.ExpectEq(AwaitChange(t, ConfigMap("a", kStart))["data"], Obj({{"start", "yes"}, {"late", "yes"}}),
              "the first one comes too early");
+  t.EndCitation();
   t.Step("with reinvocationPolicy IfNeeded");
   t.MustPatch(kMutatingWebhookConfigurations, name, client::PatchType::kJson,
               Arr({Obj({{"op", "replace"}, {"path", "/webhooks/0/reinvocationPolicy"}, {"value", "IfNeeded"}})}));
+  t.Cite("fc79690a97");
   t.Eventually("it sees the change of the second one", [&] {
     const auto tried = t.Create(kConfigMaps, ConfigMap("a", kStart), {.dry_run = true});
     return tried.ok() && (*tried)["data"]["seen"] == Value("yes");

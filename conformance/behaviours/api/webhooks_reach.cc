@@ -75,6 +75,7 @@ BEHAVIOUR("api/webhook/is-asked-about-connections") {
   Configure(t, WebhookKind::kValidating, Arr({webhook.Hook("attach", Arr({"CONNECT"}), Arr({"pods/attach"}))}));
   const std::string path = PathTo(t, client::kPods, "a") + "/attach?container=c&stdin=true";
   Exchange answer;
+  t.Cite("350778358e 5cc46f1e66");
   t.Eventually("attaching is refused", [&] {
     answer = Send(t, "POST", path);
     return answer.text.find("not-here") != std::string::npos;
@@ -82,7 +83,9 @@ BEHAVIOUR("api/webhook/is-asked-about-connections") {
   t.ExpectEq(int64_t{answer.status}, int64_t{400}, "status");
   const Value& request = webhook.questions().back()["request"];
   t.ExpectEq(request["operation"], "CONNECT", "operation");
+  t.Cite("350778358e");
   t.ExpectEq(request["subResource"], "attach", "subResource");
+  t.EndCitation();
   t.ExpectEq(request["name"], "a", "name");
   t.ExpectEq(request["kind"]["kind"], "PodAttachOptions", "kind");
   t.ExpectEq(request["object"]["container"], "c", "the container that is asked for");
@@ -118,13 +121,17 @@ BEHAVIOUR("api/webhook/refuses-custom-objects") {
   t.MustCreate(things, Thing(things.group, "b", Obj({{"start", "yes"}})));
   const std::string name =
       Configure(t, WebhookKind::kValidating, Arr({ForThings(webhook, things, Arr({"CREATE", "UPDATE", "DELETE"}))}));
+  t.Cite("d8d17a2574");
   (void)AwaitWebhookRefusal(t, things, bad.With({"metadata", "name"}, "c"));
   const Value change = Obj({{"data", Obj({{"start", "no"}})}});
   t.ExpectErrorWithOwnText(t.Patch(things, "b", client::PatchType::kMerge, change), 400, "", "not-here");
   t.ExpectErrorWithOwnText(t.Delete(things, "a"), 400, "", "not-here");
+  t.EndCitation();
   t.Step("another version of the same objects");
   const client::Resource second{things.group, "v2", "things", true};
+  t.Cite("27e55bbaa4 5de3aa3241");
   t.ExpectErrorWithOwnText(t.Patch(second, "b", client::PatchType::kMerge, change), 400, "", "not-here");
+  t.EndCitation();
   const Value& request = webhook.questions().back()["request"];
   t.ExpectEq(request["kind"]["version"], "v1", "the version that the rule names");
   t.ExpectEq(request["requestKind"]["version"], "v2", "the version of the request");
@@ -141,6 +148,7 @@ BEHAVIOUR("api/webhook/changes-custom-objects") {
   const client::Resource things = DefineThings(t);
   Configure(t, WebhookKind::kMutating, Arr({ForThings(webhook, things, Arr({"CREATE", "UPDATE"}))}));
   const Value start = Obj({{"start", "yes"}});
+  t.Cite("d8d17a2574");
   t.Eventually("the webhook is in effect", [&] {
     const auto tried = t.Create(things, Thing(things.group, "a", start), {.dry_run = true});
     return tried.ok() && (*tried)["data"] != start;
@@ -171,6 +179,7 @@ BEHAVIOUR("api/webhook/refuses-definitions") {
                      .With("rules", Arr({rule}))
                      .With("objectSelector", Obj({{"matchLabels", labels}}))}));
   const Value definition = ThingDefinition(t.UniqueName("g") + ".example.com").With({"metadata", "labels"}, labels);
+  t.Cite("2027d63771 3b8dd313dc 4dc4640253 aa9582f808");
   const api::ApiStatus refusal = AwaitWebhookRefusal(t, kCustomResourceDefinitions, definition);
   t.Expect(refusal.message().find("not-here") != std::string::npos, refusal.message());
 }
@@ -181,6 +190,7 @@ BEHAVIOUR("api/webhook/is-found-by-its-service") {
   const Value place = NeedsRelay(t) ? webhook.ClientConfig("/check") : ExposeByHand(t, webhook);
   Configure(t, WebhookKind::kValidating,
             Arr({webhook.Hook("served", Arr({"CREATE"}), Arr({"configmaps"})).With("clientConfig", place)}));
+  t.Cite("10c9e8bdfd 2d25f7a10e 761eb5afaa");
   t.Eventually("the webhook is in effect", [&] {
     const auto tried = t.Create(kConfigMaps, ConfigMap("a"), {.dry_run = true});
     return !tried.ok() && tried.error().message().find("not-here") != std::string::npos;

@@ -29,19 +29,27 @@ BEHAVIOUR("api/webhook/refuses-writes") {
   const OwnWebhook webhook(t, DenyBad);
   const std::string name =
       Configure(t, WebhookKind::kValidating, Arr({webhook.Hook("quality", kWrites, Arr({"configmaps"}))}));
+  t.Cite(
+      "0ef0e5157e 2d9b050f80 356df69272 5cc46f1e66 6e3aa29dd8 81200b2ca3 9a46bb9536 a8b334cf5c ab149c37e9 caf2d5c3dc "
+      "e9b36be62b");
   const api::ApiStatus refusal = AwaitWebhookRefusal(t, kConfigMaps, OfQuality("a", "bad"));
   t.ExpectSays(refusal.message(), "admission webhook \"quality.example.com\" denied the request: it-is-bad");
   t.ExpectEq(int64_t{refusal.code()}, int64_t{403}, "code");
+  t.Cite("6e3aa29dd8 81200b2ca3 9a46bb9536 a8b334cf5c ab149c37e9");
   const std::string denied = "denied the request";
   t.Step("every way to write");
+  t.Cite("1fd3c960b8 5cc46f1e66 6e3aa29dd8 81200b2ca3 9a46bb9536 a8b334cf5c ab149c37e9");
   const Value good = t.MustCreate(kConfigMaps, OfQuality("a", "good"));
+  t.Cite("1fd3c960b8 5cc46f1e66 6e3aa29dd8 81200b2ca3 a8b334cf5c ab149c37e9");
   t.ExpectError(t.Update(kConfigMaps, good.With({"data", "quality"}, "bad")), 403, "Forbidden", denied);
   const Value change = Obj({{"data", Obj({{"quality", "bad"}})}});
   t.ExpectError(t.Patch(kConfigMaps, "a", client::PatchType::kMerge, change), 403, "Forbidden", denied);
+  t.Cite("6e3aa29dd8 81200b2ca3 a8b334cf5c ab149c37e9");
   const Value applied = OfQuality("b", "bad").With("apiVersion", "v1").With("kind", "ConfigMap");
   t.ExpectError(t.Patch(kConfigMaps, "b", client::PatchType::kApply, applied, "", {.field_manager = "test"}), 403,
                 "Forbidden", denied);
   t.ExpectEq(t.MustGet(kConfigMaps, "a")["data"]["quality"], "good", "what is stored");
+  t.EndCitation();
   t.Step("without its configuration");
   t.MustDelete(kValidatingWebhookConfigurations, name);
   AwaitNoWebhook(t);
@@ -55,7 +63,9 @@ BEHAVIOUR("api/webhook/refuses-deletions") {
   const std::string name =
       Configure(t, WebhookKind::kValidating, Arr({webhook.Hook("quality", kWrites, Arr({"configmaps"}))}));
   (void)AwaitWebhookRefusal(t, kConfigMaps, OfQuality("c", "bad"));
+  t.Cite("5cc46f1e66 81a3e35dee");
   t.ExpectErrorWithOwnText(t.Delete(kConfigMaps, "z"), 403, "Forbidden", "it-is-bad");
+  t.EndCitation();
   // Upstream stops at the first refusal, so that object is the last one.
   t.Step("a collection: each object is asked about");
   const Exchange answer = Send(t, "DELETE", PathTo(t, kConfigMaps) + "?labelSelector=old%3Dyes");
@@ -70,6 +80,7 @@ BEHAVIOUR("api/webhook/receives-the-request") {
   const OwnWebhook webhook(t, [](const Value& question) { return Deny(question); });
   Configure(t, WebhookKind::kValidating, Arr({webhook.Hook("all", kWrites, Arr({"services"}))}));
   const Value service = Service("a", Obj({{"app", "web"}}));
+  t.Cite("b7a11a049a");
   const api::ApiStatus refusal = AwaitWebhookRefusal(t, client::kServices, service);
   t.ExpectSays(refusal.message(), "admission webhook \"all.example.com\" denied the request without explanation");
   t.ExpectEq(int64_t{refusal.code()}, int64_t{400}, "code");
@@ -85,11 +96,14 @@ BEHAVIOUR("api/webhook/receives-the-request") {
   t.ExpectEq(request["name"], "a", "name");
   t.ExpectEq(request["namespace"], t.ns(), "namespace");
   t.ExpectEq(request["operation"], "CREATE", "operation");
+  t.EndCitation();
   t.ExpectEq(request["dryRun"], true, "dryRun");
   t.ExpectEq(request["options"]["kind"], "CreateOptions", "options");
   t.Expect(!request["userInfo"]["username"].empty(), "it says who asks");
+  t.Cite("66eb5ab678");
   t.ExpectEq(request["object"]["spec"]["sessionAffinity"], "None", "a default of the object");
   t.Expect(!request["object"]["metadata"]["uid"].empty(), "the object is whole");
+  t.EndCitation();
   t.Expect(request.Has("oldObject") && request["oldObject"].is_null(), "there is no old object");
   t.Expect(!request.Has("subResource") && !request.Has("requestSubResource"), "there is no subresource");
 }
@@ -107,22 +121,27 @@ BEHAVIOUR("api/webhook/is-asked-about-what-its-rules-name") {
     return t.Patch(kConfigMaps, name, client::PatchType::kMerge, patch, "", {.dry_run = true});
   };
   const Value data = Obj({{"data", Obj({{"key", "other"}})}});
+  t.Cite("000608cb95 8e32062179");
   t.Eventually("the webhook is in effect", [&] { return !change("strict", data).ok(); });
   t.Step("another operation, another resource, another label");
   t.MustCreate(kConfigMaps, strict.With({"metadata", "name"}, "new"));
   t.MustCreate(client::kSecrets, Named("new").With({"metadata", "labels"}, Obj({{"strict", "yes"}})));
   t.Expect(change("free", data).ok(), "an object without the label is free");
+  t.EndCitation();
   t.Step("an object that had the label, and one that gets it");
+  t.Cite("5ff59c0dd0 9ade2ec573");
   const Value no_label = Obj({{"metadata", Obj({{"labels", Obj({{"strict", nullptr}})}})}});
   t.Expect(!change("strict", no_label).ok(), "the old labels count");
   const Value label = Obj({{"metadata", Obj({{"labels", Obj({{"strict", "yes"}})}})}});
   t.Expect(!change("free", label).ok(), "the new labels count");
+  t.EndCitation();
   t.Step("another namespace");
   const Value here = Obj({{"matchLabels", Obj({{"kubernetes.io/metadata.name", "no-such-namespace"}})}});
   webhook.Forget();
   Configure(t, WebhookKind::kValidating,
             Arr({webhook.Hook("other", Arr({"CREATE"}), Arr({"secrets"})).With("namespaceSelector", here),
                  webhook.Hook("here", Arr({"CREATE"}), Arr({"podtemplates"}))}));
+  t.Cite("171a1aad56 8530caef4b");
   (void)AwaitWebhookRefusal(t, client::kPodTemplates,
                             Named("a").With("template", PodTemplate(labelled["matchLabels"])));
   t.MustCreate(client::kSecrets, Named("free"));
@@ -151,8 +170,10 @@ BEHAVIOUR("api/webhook/follows-its-conditions") {
   t.Step("conditions");
   const Value skips = condition("not-free", "object.metadata.name != 'skip-me'");
   const std::string name = Configure(t, WebhookKind::kValidating, Arr({with(Arr({skips}))}));
+  t.Cite("0a5e7d0fa2 18974d28a4 1ab5af55b4 5579fc3206 e936a5e3fa ef05ed2061");
   (void)AwaitWebhookRefusal(t, kConfigMaps, ConfigMap("a"));
   t.MustCreate(kConfigMaps, ConfigMap("skip-me"));
+  t.EndCitation();
   t.Step("a condition that fails");
   const Value held = t.MustGet(kValidatingWebhookConfigurations, name);
   t.ExpectEq(held["webhooks"][0]["matchConditions"], Arr({skips}), "the conditions that are stored");
@@ -190,6 +211,7 @@ BEHAVIOUR("api/webhook/follows-its-configuration") {
   const OwnWebhook webhook(t, [](const Value& question) { return Deny(question); });
   const std::string name =
       Configure(t, WebhookKind::kValidating, Arr({webhook.Hook("none", Arr({"CREATE"}), Arr({"configmaps"}))}));
+  t.Cite("6ad4412453");
   (void)AwaitWebhookRefusal(t, kConfigMaps, ConfigMap("a"));
   t.Step("it is about updates only");
   const Value held = t.MustGet(kValidatingWebhookConfigurations, name);

@@ -161,12 +161,14 @@ BEHAVIOUR("api/kind/each-takes-json-patches-of-what-it-shows") {
 }
 
 BEHAVIOUR("api/kind/each-has-a-whole-life") {
+  t.Cite("06f8cc2f14");
   ForEachSample(t, [&](const KindSample& sample) {
     if (!IsClusterWide(sample)) ExpectWholeLife(t, sample);
   });
 }
 
 BEHAVIOUR("api/kind/each-status-is-read-and-written") {
+  t.Cite("bd7f9ac1e9 d02de93c1a");
   ForEachSample(t, [&](const KindSample& sample) {
     if (!IsClusterWide(sample)) ExpectWritableStatus(t, sample);
   });

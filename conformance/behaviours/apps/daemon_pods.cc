@@ -35,15 +35,20 @@ Value StartIdleSet(Context& t, int nodes) {
 
 BEHAVIOUR("apps/daemonset/reports-status") {
   StartIdleSet(t, 2);
+  t.Cite("52afe4b44a");
   const Value set = t.EventuallyObject(kDaemonSets, "watcher", "the status has all numbers", [](const Value& now) {
     return now["status"]["updatedNumberScheduled"].AsInt() == 2;
   });
   const Value& status = set["status"];
+  t.Cite("3a87852c91 52afe4b44a");
   t.ExpectEq(status["desiredNumberScheduled"], 2, "desiredNumberScheduled");
+  t.Cite("52afe4b44a");
   t.ExpectEq(status["numberMisscheduled"], 0, "numberMisscheduled");
   t.ExpectEq(status["numberReady"], 0, "numberReady");
   t.ExpectEq(status["numberUnavailable"], 2, "numberUnavailable");
+  t.Cite("52afe4b44a 5b9b330b29");
   t.ExpectEq(status["observedGeneration"], set["metadata"]["generation"], "observedGeneration");
+  t.EndCitation();
   const std::string revision = NameOf(t.MustList(client::kControllerRevisions).at(0));
   for (const Value& pod : ActivePods(t, kWatchers)) {
     t.ExpectEq("watcher-" + std::string(RevisionOf(pod)), revision, "the pod's label with its revision");
@@ -78,7 +83,9 @@ BEHAVIOUR("apps/daemonset/pods-wait-for-room-on-their-node") {
   t.MustCreate(kDaemonSets, WatcherSet(pod["spec"]));
   t.Eventually("it has a pod", [&] { return ActivePods(t, kWatchers).size() == 1; });
   const Value waiting = ActivePods(t, kWatchers)[0];
+  t.Cite("7c81245916 e352365e68");
   AwaitUnschedulable(t, NameOf(waiting), "Insufficient cpu");
+  t.Cite("e352365e68 ecbcf2494a");
   const Value& affinity = waiting["spec"]["affinity"]["nodeAffinity"];
   const Value& term = affinity["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"][0];
   t.ExpectEq(term["matchFields"][0]["key"], "metadata.name", "what its affinity selects by");
@@ -105,14 +112,18 @@ BEHAVIOUR("apps/daemonset/rolls-back-without-restarts") {
   };
   t.Step("roll out a template whose pods are never ready");
   const Value& good = set["spec"]["template"];
+  t.Cite("64bd4ea23e");
   change(good.With({"spec", "readinessGates"}, Arr({Obj({{"conditionType", "kubeproof.test/never"}})})));
   t.EventuallyObject(kDaemonSets, "watcher", "one pod is new", [](const Value& now) {
     return now["status"]["observedGeneration"] == now["metadata"]["generation"] &&
            now["status"]["updatedNumberScheduled"].AsInt() == 1;
   });
+  t.EndCitation();
   t.Step("return to the first template");
+  t.Cite("c4bdcc1536");
   change(good);
   await_pods();
+  t.EndCitation();
   const std::vector<Value> after = ActivePods(t, kWatchers);
   const auto was_there = [&](const Value& pod) { return std::ranges::find(before, UidOf(pod)) != before.end(); };
   t.ExpectEq(std::ranges::count_if(after, was_there) + 1, before.size(), "pods that were there all the time, and one");

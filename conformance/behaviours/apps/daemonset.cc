@@ -79,12 +79,16 @@ BEHAVIOUR("apps/daemonset/a-pod-on-each-matching-node") {
     t.Eventually(what, [&] { return NodesOfAgents(t) == nodes; });
   };
   t.MustCreate(kDaemonSets, AgentForBareNodes(t));
+  t.Cite("7c81245916 a3a84800e2 bb6c79ef4c c3d9c2068c eba3017d56 ecbcf2494a");
   await_nodes("a pod on each of the two nodes");
+  t.Cite("74b66c0e0f 7c81245916 bb6c79ef4c c3d9c2068c eba3017d56 ecbcf2494a");
   nodes.push_back(MarkedNode(t));
   await_nodes("a pod on the new node, too");
+  t.Cite("c3d9c2068c");
   t.Step("take the label from node " + nodes[0]);
   t.MustPatch(kNodes, nodes[0], client::PatchType::kMerge, WithLabels(Obj({}), Obj({{"test", Value()}})));
   nodes.erase(nodes.begin());
+  t.Cite("36accfe10c c3d9c2068c eba3017d56");
   await_nodes("no pod on the node without the label");
 }
 
@@ -95,8 +99,11 @@ BEHAVIOUR("apps/daemonset/tolerates-trouble-of-nodes") {
     return HasTaint(cordoned, "node.kubernetes.io/unschedulable", "NoSchedule");
   });
   t.MustCreate(kDaemonSets, AgentForBareNodes(t));
+  t.Cite("0517493097 1dedc3788f 407558f316 4367ec68c5 476692d081 c5488b2b56");
   t.Eventually("a pod on the node", [&] { return NodesOfAgents(t) == std::vector{node}; });
+  t.EndCitation();
   const Value pod = ActivePods(t, kSelector)[0];
+  t.Cite("2390bbf019 e99945f1ad");
   for (const std::string key : {"not-ready", "unreachable"}) {
     const Value wanted = Obj({{"key", "node.kubernetes.io/" + key}, {"operator", "Exists"}, {"effect", "NoExecute"}});
     const auto tolerations = pod["spec"]["tolerations"].items();
@@ -123,6 +130,7 @@ BEHAVIOUR("apps/daemonset/leaves-nodes-with-other-taints") {
 BEHAVIOUR("apps/daemonset/replaces-a-failed-pod") {
   t.MustCreate(kDaemonSets, RunningAgent(t));
   AwaitAgents(t);
+  t.Cite("1f78206727");
   // See apps/replicaset/replaces-a-failed-pod.
   t.InTime([&] {
     const Value pod = ActivePods(t, kSelector)[0];
@@ -140,6 +148,7 @@ BEHAVIOUR("apps/daemonset/replaces-one-pod-at-a-time") {
   t.KeepContainersAlive();
   t.MustCreate(kDaemonSets, RunningAgent(t));
   const size_t nodes = static_cast<size_t>(AwaitAgents(t)["status"]["desiredNumberScheduled"].AsInt());
+  t.Cite("64bd4ea23e 72c3a76833 7e66164ff1 b1dd1bc03e c612bd9c80 e4670c2ce3 e94c0c6e8f");
   const size_t least = LeastServedNodes(t, [&] {
     Restart(t, kDaemonSets, "agent");
     AwaitAgents(t);
@@ -153,6 +162,7 @@ BEHAVIOUR("apps/daemonset/starts-new-pods-first-with-a-surge") {
   t.MustCreate(kDaemonSets, RunningAgent(t).With({"spec", "updateStrategy"},
                                                  Rolling(Obj({{"maxSurge", 1}, {"maxUnavailable", 0}}))));
   const size_t nodes = static_cast<size_t>(AwaitAgents(t)["status"]["desiredNumberScheduled"].AsInt());
+  t.Cite("22a0b15a66");
   const size_t least = LeastServedNodes(t, [&] {
     Restart(t, kDaemonSets, "agent");
     AwaitAgents(t);
@@ -166,6 +176,7 @@ BEHAVIOUR("apps/daemonset/leaves-updates-to-people") {
   AwaitAgents(t);
   const std::vector<Value> pods = ActivePods(t, kSelector);
   Restart(t, kDaemonSets, "agent");
+  t.Cite("05a313f605 dc8a8f3608 ef2e39015e");
   t.EventuallyObject(kDaemonSets, "agent", "it knows that its pods are old",
                      [](const Value& set) { return set["status"]["updatedNumberScheduled"].AsInt() == 0; });
   t.Always(
@@ -177,6 +188,7 @@ BEHAVIOUR("apps/daemonset/leaves-updates-to-people") {
 
 BEHAVIOUR("apps/daemonset/returns-to-an-old-revision") {
   const Value first = t.MustCreate(kDaemonSets, RunningAgent(t));
+  t.Cite("29f49954b5 3539321a47 678241214c a43c006c34 aa10e2bb3b");
   ExpectOldRevisionAgain(
       t, first, [&] { AwaitAgents(t); }, kDaemonSets);
 }

@@ -34,6 +34,7 @@ BEHAVIOUR("apps/deployment/ends-at-the-last-of-many-changes") {
   }
   AwaitRollout(t, "web");
   std::vector<Value> pods = ActivePods(t, "app=web");
+  t.Cite("37b6c98dfb 489a4d4b17");
   t.ExpectEq(pods.size(), size_t{2 + kChanges % 3}, "pods of the last size");
   for (const Value& pod : pods) {
     t.ExpectEq(pod.At({"metadata", "annotations", kMark}), std::to_string(kChanges), "the template of " + NameOf(pod));

@@ -69,12 +69,14 @@ BEHAVIOUR("apps/replicationcontroller/adopts-and-releases-pods") {
                         {"kind", "ReplicationController"},
                         {"metadata", Obj({{"name", "owner"}})},
                         {"spec", Obj({{"replicas", 1}, {"selector", labels}, {"template", PodTemplate(labels)}})}}));
+  t.Cite("23ea20d58e 4a6c45ece6 5d1b1124b6 620a50e622 68dea3996b 94ab6fc64b 9b04013583 c803377ad1");
   t.Eventually("it has adopted the pod, or one of its own took the place", [&] {
     const std::vector<Value> pods = ActivePods(t, kOwned);
     return pods.size() == 1 && ControllerOf(pods[0])["uid"].AsString() == UidOf(owner);
   });
   const std::string pod = NameOf(ActivePods(t, kOwned)[0]);
   t.Expect(pod == "orphan" || t.UnderFaults(), "the orphan is the one that stays");
+  t.Cite("4a6c45ece6 5d1b1124b6 620a50e622 68dea3996b 94ab6fc64b 9b04013583");
   ExpectRelease(t, pod);
   t.Eventually("another pod takes its place", [&] { return ActivePods(t, kOwned).size() == 1; });
 }
@@ -89,6 +91,7 @@ BEHAVIOUR("apps/statefulset/takes-its-pods-back") {
   };
   await_pods(t.MustCreate(kStatefulSets, wanted));
   const std::vector<std::string> before = UidsOfOwned(t);
+  t.Cite("d093e07937");
   await_pods(CreateAgain(t, kStatefulSets, wanted));
   t.Always(
       "they are the same pods", [&] { return UidsOfOwned(t) == before; }, 1s);
@@ -104,9 +107,11 @@ BEHAVIOUR("apps/daemonset/takes-its-pods-back") {
   };
   await_pod(t.MustCreate(kDaemonSets, wanted));
   const std::vector<std::string> before = UidsOfOwned(t);
+  t.Cite("4e08cb7069 85b7620119 9dec7aa8d1 e26cb3a2c2");
   await_pod(CreateAgain(t, kDaemonSets, wanted));
   t.Always(
       "it is the same pod", [&] { return UidsOfOwned(t) == before; }, 1s);
+  t.Cite("16e39566e5 85b7620119 9dec7aa8d1");
   ExpectRelease(t, NameOf(ActivePods(t, kOwned)[0]));
   t.Eventually("the node gets another one", [&] { return ActivePods(t, kOwned).size() == 1; });
 }
@@ -119,12 +124,16 @@ BEHAVIOUR("batch/job/adopts-and-releases-pods") {
                                              {"metadata", Obj({{"name", "owner"}})},
                                              {"spec", Obj({{"parallelism", 2}, {"template", pod}})}}));
   const std::string selector = "batch.kubernetes.io/controller-uid=" + UidOf(job);
+  t.Cite("0a9428d205 ce9189941e f420b37df0");
   t.Eventually("it has two pods", [&] { return ActivePods(t, selector).size() == 2; });
+  t.Cite("ce9189941e");
   const std::string name = NameOf(ActivePods(t, selector)[0]);
   t.Step("take the owner from pod " + name);
   t.MustPatch(kPods, name, client::PatchType::kMerge,
               Obj({{"metadata", Obj({{"ownerReferences", Value::EmptyArray()}})}}));
+  t.Cite("098948d87b 3530dc5175 ce9189941e");
   AwaitOwner(t, name, job);
+  t.Cite("3530dc5175 ce9189941e");
   t.Step("take the Job's labels from it");
   const Value none = Obj({{"batch.kubernetes.io/controller-uid", Value()}, {"controller-uid", Value()}});
   t.MustPatch(kPods, name, client::PatchType::kMerge, WithLabels(Obj({}), none));

@@ -27,6 +27,7 @@ BEHAVIOUR("apps/deployment/rounds-percentages-in-favour-of-its-pods") {
     const std::vector<Value> sets = SetsOf(t, deployment);
     return sets.size() == 2 && sets[0]["spec"]["replicas"].AsInt() == 3 && sets[1]["spec"]["replicas"].AsInt() == 3;
   };
+  t.Cite("4094b129d6 42dd6c7975 6b4e5888d6 97f0f3c66a f68b310870");
   t.Eventually("three old pods are left, and there are six in total", goes_so_far);
   t.Always("it stays so", goes_so_far);
 }

@@ -62,19 +62,26 @@ BEHAVIOUR("apps/deployment/shares-a-new-size-in-proportion") {
              sets[1]["spec"]["replicas"] == Value(new_size);
     });
   };
+  t.Cite("0c27b25989");
   await_sizes(4, 2);
   Resize(t, kDeployments, 8);
   await_sizes(7, 3);
+  t.EndCitation();
   for (const Value& set : SetsOf(t, deployment)) {
     const Value& notes = set["metadata"]["annotations"];
+    t.Cite("b8271acbfd faca1c8f9b");
     t.ExpectEq(notes["deployment.kubernetes.io/desired-replicas"], "8", "the annotation with the desired replicas");
+    t.Cite("4ee3994493 52d60e6ff5");
     t.ExpectEq(notes["deployment.kubernetes.io/max-replicas"], "10", "the annotation with the most replicas");
+    t.EndCitation();
   }
 }
 
 BEHAVIOUR("apps/deployment/says-why-it-has-no-pods") {
   AllowPods(t, "0");
+  t.Cite("a655c1166e d3d4acbed6");
   t.MustCreate(kDeployments, Deployment("shared", 1, SharedLabels()));
+  t.Cite("2881ccee5b a655c1166e d3d4acbed6");
   t.EventuallyObject(kDeployments, "shared", "its condition has the reason of its ReplicaSet",
                      [&](const Value& now) { return HasFailure(t, now); });
 }
@@ -92,11 +99,14 @@ BEHAVIOUR("apps/replicationcontroller/says-why-it-lacks-pods") {
 BEHAVIOUR("apps/replicationcontroller/reports-status") {
   t.KeepContainersAlive();
   t.MustCreate(kReplicationControllers, Controller(2));
+  t.Cite("062d503f41");
   const Value set = t.EventuallyObject(kReplicationControllers, "shared", "both pods are available",
                                        [](const Value& now) { return now["status"]["availableReplicas"] == Value(2); });
+  t.Cite("062d503f41 73690bcb52");
   for (const char* count : {"replicas", "fullyLabeledReplicas", "readyReplicas"}) {
     t.ExpectEq(set["status"][count], 2, count);
   }
+  t.Cite("062d503f41 b84bb1d9ec");
   t.ExpectEq(set["status"]["observedGeneration"], set["metadata"]["generation"], "observedGeneration");
 }
 
@@ -131,11 +141,14 @@ BEHAVIOUR("apps/deployment/counts-terminating-pods") {
   await_counts(3, 0);
   for (const Value& pod : ActivePods(t, "app=shared")) AwaitBound(t, NameOf(pod));
   Resize(t, kDeployments, 1);
+  t.Cite("17c796e592 544fde49bb 9d4e3efcc4 d240bc4067 f7ca3702b6 fc6c9694b4 fccd861b2a");
   await_counts(1, 2);
+  t.EndCitation();
   t.Step("remove the terminating pods");
   for (const Value& pod : t.MustList(client::kPods)) {
     if (IsTerminating(pod)) t.MustDelete(client::kPods, NameOf(pod), {.grace_period_seconds = 0});
   }
+  t.Cite("17c796e592 fccd861b2a");
   await_counts(1, 0);
 }
 

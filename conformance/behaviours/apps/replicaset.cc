@@ -31,15 +31,24 @@ Value AwaitReady(Context& t, const std::string& name, int64_t count) {
 
 BEHAVIOUR("apps/replicaset/makes-the-asked-number-of-pods") {
   Value set = t.MustCreate(kReplicaSets, ReplicaSet("web", 3, Web()));
+  t.Cite("5f9d83f8ae 89444d3228 fc8cbc035d");
   AwaitPods(t, 3);
+  t.EndCitation();
   for (const Value& pod : ActivePods(t, "app=web")) {
+    t.Cite("9d9895c44c");
     t.Expect(NameOf(pod).starts_with("web-"), "the pod is named after its set: " + NameOf(pod));
+    t.Cite("05e01c1407 60044939f4 61319c6b97 d2c29e8ede d925953d1d");
     const Value& owner = ControllerOf(pod);
     t.ExpectEq(owner["uid"], UidOf(set), "the pod's controller");
+    t.Cite("05e01c1407 667a7d2ee6");
     t.ExpectEq(owner["kind"], "ReplicaSet", "the controller's kind");
+    t.Cite("05e01c1407 a2bb606993");
     t.ExpectEq(owner["apiVersion"], "apps/v1", "the controller's version");
+    t.Cite("05e01c1407");
     t.ExpectEq(owner["blockOwnerDeletion"], true, "blockOwnerDeletion");
+    t.EndCitation();
   }
+  t.Cite("5f9d83f8ae fc8cbc035d");
   t.Always(
       "no more than 3 pods", [&] { return ActivePods(t, "app=web").size() == 3; }, 1s);
 }
@@ -51,6 +60,7 @@ BEHAVIOUR("apps/replicaset/replaces-a-deleted-pod") {
   Value victim = ActivePods(t, "app=web")[0];
   t.Step("delete pod " + NameOf(victim));
   t.MustDelete(kPods, NameOf(victim));
+  t.Cite("5f9d83f8ae 96225fce55");
   t.Eventually("two pods again, the deleted one not among them", [&] {
     std::vector<Value> pods = ActivePods(t, "app=web");
     return pods.size() == 2 && UidOf(pods[0]) != UidOf(victim) && UidOf(pods[1]) != UidOf(victim);
@@ -64,6 +74,7 @@ BEHAVIOUR("apps/replicaset/replaces-a-failed-pod") {
   t.Step("mark pod " + NameOf(pod) + " as failed");
   // A kubelet that has not heard of it yet may write its own view over it.
   const Value failed = Obj({{"status", Obj({{"phase", "Failed"}})}});
+  t.Cite("072b0d72ac 82e3d6e2be 89444d3228 96225fce55");
   t.Eventually("a new pod replaces it", [&] {
     const std::vector<Value> pods = ActivePods(t, "app=web");
     if (pods.size() == 1 && UidOf(pods[0]) == UidOf(pod)) {
@@ -78,6 +89,7 @@ BEHAVIOUR("apps/replicaset/adopts-matching-orphan") {
   // Who watches two kinds sees no order between them: when it has a node, it is known.
   AwaitBound(t, "orphan");
   Value set = t.MustCreate(kReplicaSets, ReplicaSet("web", 1, Web()));
+  t.Cite("e8e91eb805");
   t.Eventually("the ReplicaSet is its controller", [&] {
     const Context::ApiResult pod = t.Get(kPods, "orphan");
     if (!pod.ok() && pod.error().IsNotFound() && t.UnderFaults()) {
@@ -95,6 +107,7 @@ BEHAVIOUR("apps/replicaset/selects-by-conditions-too") {
   AwaitBound(t, "canary");
   const Value stable = Obj({{"key", "rank"}, {"operator", "NotIn"}, {"values", Arr({"canary"})}});
   t.MustCreate(kReplicaSets, ReplicaSet("web", 1, Web()).With({"spec", "selector", "matchExpressions"}, Arr({stable})));
+  t.Cite("20a9a542de 6b6294e168");
   AwaitPods(t, 1, "app=web,!rank");
   t.Always(
       "the pod that does not match matchExpressions is not adopted",
@@ -121,6 +134,7 @@ BEHAVIOUR("apps/replicaset/releases-a-pod-whose-labels-change") {
   std::string name = NameOf(ActivePods(t, "app=web")[0]);
   t.Step("take pod " + name + " so that the selector no longer matches");
   t.MustPatch(kPods, name, client::PatchType::kMerge, Obj({{"metadata", Obj({{"labels", Obj({{"app", "other"}})}})}}));
+  t.Cite("6b6294e168 e8e91eb805");
   t.EventuallyObject(kPods, name, "it has no controller", [](const Value& pod) { return ControllerOf(pod).is_null(); });
   AwaitPods(t, 1);
   t.Expect(!IsTerminating(t.MustGet(kPods, name)), "the released pod still exists");
@@ -177,7 +191,9 @@ BEHAVIOUR("apps/replicaset/deletes-pods-of-lower-deletion-cost-first") {
     return s.At({"status", "fullyLabeledReplicas"}).AsInt() == 2;
   });
   t.MustPatch(kReplicaSets, "web", client::PatchType::kMerge, Obj({{"spec", Obj({{"replicas", 2}})}}));
+  t.Cite("b10fc758c0 ce1b8669e5");
   t.EventuallyGone(kPods, cheap);
+  t.Cite("b10fc758c0");
   AwaitPods(t, 2);
 }
 
@@ -203,10 +219,12 @@ BEHAVIOUR("apps/replicaset/deletes-pods-of-crowded-nodes-first") {
 
 BEHAVIOUR("apps/replicaset/reports-status") {
   t.MustCreate(kReplicaSets, ReplicaSet("web", 2, Web()));
+  t.Cite("0be77cde8c 152ac19ed1");
   Value set = AwaitReady(t, "web", 2);
   set = t.EventuallyObject(kReplicaSets, "web", "the status has all numbers", [](const Value& s) {
     return s.At({"status", "availableReplicas"}).AsInt() == 2 && s.At({"status", "fullyLabeledReplicas"}).AsInt() == 2;
   });
+  t.Cite("0be77cde8c");
   t.ExpectEq(set.At({"status", "observedGeneration"}), set.At({"metadata", "generation"}), "observedGeneration");
 }
 
@@ -238,6 +256,7 @@ BEHAVIOUR("apps/replicaset/template-change-leaves-running-pods") {
   Value before = ActivePods(t, "app=web")[0];
   Value labels = Obj({{"spec", Obj({{"template", Obj({{"metadata", Obj({{"labels", Obj({{"rank", "new"}})}})}})}})}});
   t.MustPatch(kReplicaSets, "web", client::PatchType::kStrategic, labels);
+  t.Cite("8ee72f8330");
   t.Always(
       "the old pod does not change",
       [&] {
@@ -253,6 +272,7 @@ BEHAVIOUR("apps/replicaset/scales-to-zero-and-stays") {
   t.MustCreate(kReplicaSets, ReplicaSet("web", 2, Web()));
   AwaitPods(t, 2);
   t.MustPatch(kReplicaSets, "web", client::PatchType::kMerge, Obj({{"spec", Obj({{"replicas", 0}})}}));
+  t.Cite("74e2b5df21");
   AwaitPods(t, 0);
   t.EventuallyObject(kReplicaSets, "web", "status.replicas is 0", [](const Value& s) {
     return s.At({"status", "replicas"}).AsInt() == 0;

@@ -25,6 +25,7 @@ void AwaitPods(Context& t, const std::string& selector, size_t count) {
 
 BEHAVIOUR("apps/replicationcontroller/keeps-the-asked-number-of-pods") {
   const Value controller = t.MustCreate(kReplicationControllers, Web(2));
+  t.Cite("12d08bc402 23ea20d58e 2ff488fe64 815b8790f5 8afc03628e");
   // Ready, so that nothing but the deletion happens to them.
   t.EventuallyObject(kReplicationControllers, "web", "2 pods are ready",
                      [](const Value& now) { return now["status"]["readyReplicas"].AsInt() == 2; });

@@ -65,6 +65,7 @@ BEHAVIOUR("apps/statefulset/waits-for-each-unready-pod") {
   t.KeepContainersAlive();
   t.MustCreate(kStatefulSets, MemberSet(2).With({"spec", "template", "spec", "readinessGates"},
                                                 Arr({Obj({{"conditionType", kGate}})})));
+  t.Cite("34abd05dbd");
   t.Eventually("the first pod", [&] { return Members(t) == std::vector<std::string>{"m-0"}; });
   SetGate(t, "m-0", false);
   KeepsMembers(t, {"m-0"});
@@ -94,6 +95,7 @@ BEHAVIOUR("apps/statefulset/replaces-several-at-once-when-asked") {
                      [](const Value& set) { return set["status"]["availableReplicas"].AsInt() == 3; });
   const auto pods = WatchPods(t, kMembers);
   Restart(t, kStatefulSets, "m");
+  t.Cite("0ba0eec9b9 4bb6b11a88 f694309e98");
   t.Eventually("all three are new", [&] { return CreatedPods(*pods).size() >= 3; });
   t.Step("replay the history of the pods");
   std::map<std::string, bool> serves = {{"m-0", true}, {"m-1", true}, {"m-2", true}};

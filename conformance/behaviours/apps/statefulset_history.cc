@@ -29,7 +29,9 @@ BEHAVIOUR("apps/statefulset/a-deleted-revision-is-made-again") {
   AwaitObservedSet(t);
   const auto has_revision = [&] { return t.MustList(client::kControllerRevisions).size() == 1; };
   t.Always("there is one revision", has_revision, 1s);
+  t.Cite("78854217d4");
   t.MustDelete(client::kControllerRevisions, NameOf(t.MustList(client::kControllerRevisions).at(0)));
+  t.EndCitation();
   t.Eventually("there is one revision again", has_revision);
 }
 
@@ -65,6 +67,7 @@ BEHAVIOUR("apps/statefulset/an-update-on-delete-completes") {
   t.EventuallyObject(client::kPods, "db-0", "the pod has the new revision",
                      [&](const Value& pod) { return RevisionOf(pod) == update; });
   ReportReady(t, "db-0");
+  t.Cite("06685e6d48");
   t.EventuallyObject(client::kStatefulSets, "db", "currentRevision is the new revision",
                      [&](const Value& set) { return set["status"]["currentRevision"].AsString() == update; });
 }

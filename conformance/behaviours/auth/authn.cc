@@ -63,6 +63,7 @@ BEHAVIOUR("auth/authn/bad-token-is-401") {
   // In the middle of the signature, where no bit is padding.
   char& digit = tampered[real.rfind('.') + 10];
   digit = digit == 'A' ? 'B' : 'A';
+  t.Cite("07fd6f95be b5fdac04f2 b8d9d5f801 d8171d3276 de9547a258");
   for (const std::string& token : {std::string("nonsense"), std::string("a.b.c"), tampered}) {
     t.As({.bearer_token = token}, [&] {
       Exchange answer = MustSend(t, "GET", PathTo(t, kConfigMaps), 401);
@@ -122,15 +123,19 @@ BEHAVIOUR("auth/authn/impersonation-needs-its-verb") {
     t.As(identity, [&] { answer = Send(t, "GET", PathTo(t, resource)); });
     return answer;
   };
+  t.Cite("23edf0f531 3fd3fc3e1c 5b6ec0aab3 66cd16e456 9c17cc2717 bd60f37278 d6391c7be6 da101e65be");
   t.Eventually("acting as the friend it may list ConfigMaps",
                [&] { return status_as({.bearer_token = token, .acts_as = friendly}, kConfigMaps).status == 200; });
+  t.Cite("23edf0f531 66cd16e456 9c17cc2717 d6391c7be6 da101e65be");
   Exchange more = status_as({.bearer_token = token, .acts_as = friendly}, kSecrets);
   t.ExpectEq(more.status, 403, "what the friend is not allowed to do");
   t.ExpectSays(more.body["message"].AsString(), "User " + Quote(friendly));
   t.ExpectEq(status_as({.bearer_token = token}, kConfigMaps).status, 403, "what the user is not allowed to do itself");
+  t.Cite("8da66b1be2 da101e65be");
   Exchange other = status_as({.bearer_token = token, .acts_as = "somebody-else"}, kConfigMaps);
   t.ExpectEq(other.status, 403, "impersonating another user");
   t.ExpectSays(other.text, "impersonate");
+  t.EndCitation();
   fixtures::Identity grouped{.bearer_token = token, .acts_as = friendly, .acts_as_groups = {"system:masters"}};
   t.ExpectEq(status_as(grouped, kSecrets).status, 403, "with a group that the user may not impersonate");
 }
@@ -163,17 +168,26 @@ BEHAVIOUR("auth/authn/impersonation-can-be-limited-to-some-requests") {
 
 BEHAVIOUR("auth/token/authenticates-a-service-account") {
   NeedLogins(t);
+  t.Cite("48bb800e77 73fffec1ea");
   t.MustCreate(kServiceAccounts, Named("robot"));
+  t.Cite("02e1e739ab 31a5f7687f 423945acb6 43c68937b0 4c9c876188 526c1e1f82 cfcefc3cdb");
   Value request = RequestToken(t, "robot");
   t.Expect(!request["status"]["expirationTimestamp"].empty(), "the response has the expiry of the token");
   std::string name = "system:serviceaccount:" + t.ns() + ":robot";
+  t.Cite(
+      "02e1e739ab 07fd6f95be 0adbe4d3ab 2d14a36e30 31786f5835 31a5f7687f 423945acb6 43c68937b0 4c9c876188 526c1e1f82 "
+      "5aaea45cc9 73fffec1ea 79518d17a9 8009688995 88c4820d3b a04c5315ed ae144d650e b5fdac04f2 cfcefc3cdb e0c002ff75");
   t.As({.bearer_token = Token(request)},
        [&] { t.ExpectError(t.List(kConfigMaps), 403, "Forbidden", "User \"" + name + "\""); });
+  t.EndCitation();
   Value claims = Claims(t, Token(request));
   t.ExpectEq(claims["sub"], name, "the claim sub");
+  t.Cite("02e1e739ab 43c68937b0 4c9c876188 86d45c13fc");
   t.ExpectEq(claims["exp"].AsInt() - claims["iat"].AsInt(), int64_t{3600}, "default lifetime in seconds");
+  t.EndCitation();
   t.ExpectEq(claims["kubernetes.io"]["namespace"], t.ns(), "the claim of the namespace");
   t.ExpectEq(claims["kubernetes.io"]["serviceaccount"]["name"], "robot", "the claim of the account");
+  t.Cite("86d45c13fc");
   for (const char* claim : {"iss", "aud", "nbf"}) t.Expect(claims.Has(claim), "the claim " + std::string(claim));
 }
 
@@ -189,8 +203,10 @@ BEHAVIOUR("auth/token/lives-as-long-as-asked") {
   const int64_t granted = longer["spec"]["expirationSeconds"].AsInt();
   if (granted < 7200)
     t.NotApplicable("--service-account-max-token-expiration limits tokens to " + std::to_string(granted) + "s");
+  t.Cite("8022d833d5");
   Value claims = Claims(t, Token(longer));
   t.ExpectEq(claims["exp"].AsInt() - claims["iat"].AsInt(), int64_t{7200}, "lifetime in seconds");
+  t.EndCitation();
   Value request = Obj({{"apiVersion", "authentication.k8s.io/v1"},
                        {"kind", "TokenRequest"},
                        {"spec", Obj({{"expirationSeconds", 599}})}});
@@ -206,6 +222,7 @@ BEHAVIOUR("auth/token/dies-with-its-account") {
   t.MustCreate(kServiceAccounts, Named("robot"));
   std::string token = Token(RequestToken(t, "robot"));
   t.ExpectEq(StatusWith(t, token), 403, "the response while the account exists");
+  t.Cite("0577f329c8 684de4a659 e32bb72165");
   t.MustDelete(kServiceAccounts, "robot");
   t.Eventually("the token is rejected", [&] { return StatusWith(t, token) == 401; });
   t.MustCreate(kServiceAccounts, Named("robot"));
@@ -223,7 +240,9 @@ BEHAVIOUR("auth/token/dies-with-the-object-it-is-bound-to") {
   Value request = Obj({{"apiVersion", "authentication.k8s.io/v1"},
                        {"kind", "TokenRequest"},
                        {"spec", Obj({{"boundObjectRef", other}})}});
+  t.Cite("b064cfce1d");
   t.ExpectError(t.CreateAt({kServiceAccounts, t.ns(), "default", "token"}, request), 409, "Conflict");
+  t.Cite("071515a465 294a495473 2b9dbd3c71 3b93893d82 684de4a659 b0740fb5d9 ecef7bd129 faf925ecac");
   t.MustDelete(kSecrets, "bound");
   t.Eventually("the token is rejected", [&] { return !Authenticated(t, token); });
 }
@@ -254,25 +273,34 @@ BEHAVIOUR("auth/token/binds-to-pods-of-its-account-only") {
 BEHAVIOUR("auth/token/review-tells-who") {
   std::string token = Token(RequestToken(t, "default"));
   Value status = ReviewToken(t, token);
+  t.Cite("022c974e70 312dd2aec5 7756512bb2 eda52ee56f");
   t.ExpectEq(status["authenticated"], true, "authenticated");
+  t.Cite("022c974e70 22f1e16439 41965be113 70fd2649d4");
   t.ExpectEq(status["user"]["username"], "system:serviceaccount:" + t.ns() + ":default", "username");
+  t.Cite("22f1e16439 280a4e8497 5d3bc8cbd4 70fd2649d4");
   std::set<std::string> groups;
   for (const Value& group : status["user"]["groups"].items()) groups.insert(group.str());
   for (const std::string& group : {std::string("system:serviceaccounts"), "system:serviceaccounts:" + t.ns(),
                                    std::string("system:authenticated")}) {
     t.Expect(groups.contains(group), "the group " + group);
   }
+  t.Cite("70fd2649d4");
   t.ExpectEq(status["user"]["uid"], UidOf(t.MustGet(kServiceAccounts, "default")), "uid");
+  t.Cite("312dd2aec5 7756512bb2 eda52ee56f");
   t.Expect(!Authenticated(t, "nonsense"), "an invalid token is not authenticated");
 }
 
 BEHAVIOUR("auth/token/is-for-its-audience-only") {
   NeedLogins(t);
   std::string token = Token(RequestToken(t, "default", Obj({{"audiences", Arr({"vault"})}})));
+  t.Cite("84c9cea73d 96ebc59e18 c6e05ae7e7 ce052ccfcc");
   t.ExpectEq(StatusWith(t, token), 401, "the API server's response to a token for another audience");
+  t.Cite("96ebc59e18 c6e05ae7e7 d3b34512f7 f9fbb97441");
   Value status = ReviewToken(t, token, Arr({"vault", "other"}));
   t.ExpectEq(status["authenticated"], true, "authenticated for its audience");
+  t.Cite("22e20d8414 96ebc59e18 a9100c8824 c6e05ae7e7 d3b34512f7 f9fbb97441");
   t.ExpectEq(status["audiences"], Arr({"vault"}), "the audiences that fit");
+  t.Cite("96ebc59e18 c6e05ae7e7 d3b34512f7 f9fbb97441");
   t.Expect(!ReviewToken(t, token, Arr({"other"}))["authenticated"].AsBool(), "not for another");
 }
 
@@ -303,6 +331,7 @@ BEHAVIOUR("auth/review/agrees-with-the-decision") {
     const char* resource;
     bool allowed;
   };
+  t.Cite("09374b1052 700fbe05aa ab80932e33");
   for (const Row& row : std::initializer_list<Row>{{"get", "", "configmaps", true},
                                                    {"list", "", "configmaps", true},
                                                    {"delete", "", "configmaps", false},
@@ -314,9 +343,13 @@ BEHAVIOUR("auth/review/agrees-with-the-decision") {
     bool own = false;
     t.As({.user = user}, [&] { own = SelfReview(t, asked); });
     t.ExpectEq(own, row.allowed, "own review of " + what);
+    t.Cite("09374b1052 700fbe05aa a279bd6d3e ab80932e33");
     t.ExpectEq(SubjectReview(t, user, asked), row.allowed, "review by another of " + what);
+    t.Cite("09374b1052 700fbe05aa ab80932e33");
   }
+  t.Cite("09374b1052");
   t.Expect(!SubjectReview(t, user, Asked("get", "configmaps", "kube-system")), "not in another namespace");
+  t.EndCitation();
   t.As({.user = user}, [&] {
     t.MustList(kConfigMaps);
     t.ExpectError(t.Delete(kConfigMaps, "a"), 403, "Forbidden");

@@ -58,8 +58,10 @@ BEHAVIOUR("auth/bootstrap-tokens/log-in") {
   t.Eventually("the token is accepted", [&] { return IsKnown(t, token.text()); });
   const Value user = ReviewToken(t, token.text())["user"];
   t.ExpectEq(user["username"], "system:bootstrap:" + token.id, "the user");
+  t.Cite("5d3bc8cbd4");
   t.ExpectEq(user["groups"], Arr({"system:bootstrappers", "system:bootstrappers:racks", "system:authenticated"}),
              "the groups");
+  t.EndCitation();
   t.Expect(!IsKnown(t, token.id + "." + silent.secret), "another secret is refused");
   t.Expect(!IsKnown(t, silent.text()), "a token that is not for authentication is refused");
   Withdraw(t, token);

@@ -60,12 +60,17 @@ BEHAVIOUR("auth/certificates/request-must-be-whole") {
     ExpectCause(t, refusal, field);
   };
   const Value& spec = good["spec"];
+  t.Cite("3193082bfd dfd4fed263");
   refuse(spec.With("request", Base64Encode("no request")), "spec.request");
   refuse(spec.With("request", Tampered(spec["request"].str())), "spec.request");
+  t.EndCitation();
   refuse(spec.With("usages", Value::EmptyArray()), "spec.usages");
   refuse(spec.With("usages", Arr({"dancing"})), "spec.usages[0]");
+  t.Cite("2a1b05c285");
   refuse(spec.With("signerName", "somebody"), "spec.signerName");
+  t.Cite("c592335b9d eb55388dec");
   refuse(spec.With("expirationSeconds", 599), "spec.expirationSeconds");
+  t.Cite("3193082bfd c592335b9d dfd4fed263 eb55388dec fc0a3d0b83");
   t.MustCreate(kCertificateSigningRequests, good);
 }
 
@@ -76,12 +81,15 @@ BEHAVIOUR("auth/certificates/request-names-its-writer") {
   Value made;
   t.As({.user = user, .groups = {"clerks"}},
        [&] { made = t.MustCreate(kCertificateSigningRequests, request.object.With("spec", forged)); });
+  t.Cite("73c2851c0c 75224a34b0");
   t.ExpectEq(made["spec"]["username"], user, "spec.username");
+  t.Cite("afaf4c350f");
   const Value& groups = made["spec"]["groups"];
   const auto names = [&](std::string_view group) {
     return std::ranges::any_of(groups.items(), [&](const Value& one) { return one.AsString() == group; });
   };
   t.Expect(names("clerks") && names("system:authenticated") && !names("rulers"), "spec.groups are the writer's");
+  t.Cite("1e655f9e8c 75224a34b0");
   const Value changed = made.With({"spec", "username"}, "somebody-else").With({"spec", "usages"}, Arr({"any"}));
   (void)t.Update(kCertificateSigningRequests, changed);
   t.ExpectEq(t.MustGet(kCertificateSigningRequests, request.name)["spec"], made["spec"], "spec after an update");
@@ -94,8 +102,10 @@ BEHAVIOUR("auth/certificates/approval-needs-its-right") {
     const Value request = t.MustGet(kCertificateSigningRequests, name);
     return t.Update(kCertificateSigningRequests, Decided(request, "Approved"), "approval");
   };
+  t.Cite("bc61d51450");
   t.As({.user = user}, [&] { t.ExpectError(approve(), 403, "Forbidden", "not permitted to approve requests"); });
   GrantEverywhere(t, user, RightOn("approve", kOwnSigner));
+  t.Cite("bc61d51450 e6584a9a53");
   t.As({.user = user}, [&] {
     t.Eventually("the user may approve", [&] {
       return approve().ok() || HasCondition(t.MustGet(kCertificateSigningRequests, name), "Approved", "True");
@@ -111,8 +121,10 @@ BEHAVIOUR("auth/certificates/signing-needs-its-right") {
     const Value request = t.MustGet(kCertificateSigningRequests, name);
     return t.Update(kCertificateSigningRequests, Signed(request, SomeCertificate('a')), "status");
   };
+  t.Cite("68381ebfd3");
   t.As({.user = user}, [&] { t.ExpectError(sign(), 403, "Forbidden", "not permitted to sign requests"); });
   GrantEverywhere(t, user, RightOn("sign", kOwnSigner));
+  t.Cite("1567193129 68381ebfd3");
   t.As({.user = user}, [&] {
     t.Eventually("the user may sign", [&] {
       return sign().ok() || !t.MustGet(kCertificateSigningRequests, name)["status"]["certificate"].empty();
@@ -125,11 +137,15 @@ BEHAVIOUR("auth/certificates/decision-stands") {
   const auto read = [&] { return t.MustGet(kCertificateSigningRequests, name); };
   const auto decide = [&](const Value& request) { return t.Update(kCertificateSigningRequests, request, "approval"); };
   t.ExpectError(decide(Decided(read(), "Approved", "False")), 422, "Invalid");
+  t.Cite("fa1b583d9b");
   t.ExpectError(t.Update(kCertificateSigningRequests, Decided(read(), "Approved"), "status"), 422, "Invalid");
   Approve(t, name);
+  t.EndCitation();
   const Value approved = read();
   t.Expect(!ConditionOf(approved, "Approved")["lastUpdateTime"].empty(), "the condition has a time");
+  t.Cite("d233d291f4");
   t.ExpectInvalid(decide(Decided(approved, "Denied")), "status.conditions", "Denied");
+  t.EndCitation();
   t.ExpectInvalid(decide(approved.With({"status", "conditions"}, Value::EmptyArray())), "status.conditions",
                   "may not remove a condition");
   t.ExpectEq(read()["status"], approved["status"], "the status after the refusals");
@@ -142,19 +158,25 @@ BEHAVIOUR("auth/certificates/certificate-is-set-once") {
     const Value request = t.MustGet(kCertificateSigningRequests, name);
     return t.Update(kCertificateSigningRequests, Signed(request, certificate), "status");
   };
+  t.Cite("68b3da45e1 9191f40721");
   t.ExpectError(sign("no certificate"), 422, "Invalid");
+  t.Cite("6fa088fd70 897f268c43 9191f40721 9eded1bfbb");
   t.Must(sign(SomeCertificate('a')), "sign");
+  t.Cite("6fa088fd70 897f268c43 99ca709aeb 9eded1bfbb");
   t.ExpectInvalid(sign(SomeCertificate('b')), "status.certificate", "may not modify existing certificate");
   t.ExpectEq(CertificateIn(t.MustGet(kCertificateSigningRequests, name)), SomeCertificate('a'), "the certificate");
 }
 
 BEHAVIOUR("auth/certificates/nobody-asks-to-be-administrator") {
   const Value request = NewRequest(t, {.names = {.common_name = "ann", .organizations = {"system:masters"}}}).object;
+  t.Cite("856608951e cfd9f200f7");
   t.ExpectError(t.Create(kCertificateSigningRequests, request), 403, "Forbidden", "system:masters");
 }
 
 BEHAVIOUR("auth/certificates/are-listed-by-signer") {
+  t.Cite("0a25ff58ad");
   const std::string mine = Request(t, {.signer = kOwnSigner}).name;
+  t.EndCitation();
   const std::string other = Request(t, {}).name;
   const auto listed =
       t.MustList(kCertificateSigningRequests, {.field_selector = std::string("spec.signerName=") + kOwnSigner});
@@ -178,10 +200,13 @@ BEHAVIOUR("auth/certificates/approval-and-status-are-parts-of-it") {
   const Value condition = Obj({{"type", "Checked"}, {"status", "True"}, {"reason", "Tested"}});
   Value request = patch(Obj({{"conditions", Arr({condition})}}), "approval");
   t.ExpectEq(request["status"]["conditions"].size(), size_t{1}, "conditions after the patch");
+  t.Cite("750bd45219");
   request = t.Must(t.Update(kCertificateSigningRequests, Decided(request, "Approved"), "approval"), "approve");
   t.ExpectEq(request["status"]["conditions"].size(), size_t{2}, "conditions after the update");
+  t.Cite("93fe542bc9");
   request = patch(Obj({{"certificate", Base64Encode(SomeCertificate('a'))}}), "status");
   t.ExpectEq(CertificateIn(request), SomeCertificate('a'), "the certificate after the patch");
+  t.EndCitation();
   const Value done = Decided(request, "StatusUpdate");
   request = t.Must(t.Update(kCertificateSigningRequests, done, "status"), "update the status");
   t.Expect(HasCondition(request, "StatusUpdate", "True"), "the status has what was written");

@@ -89,10 +89,16 @@ wire::Credential CredentialOf(Context& t, const Wanted& wanted) {
 
 BEHAVIOUR("auth/certificates/approved-request-gives-a-login") {
   const std::string user = NewUser(t);
+  t.Cite("2fc08a8ba2 897f268c43 d80f6ad3a2 e9c5cecf47 f4d0622acf");
   const wire::Credential credential =
       CredentialOf(t, {.names = {.common_name = user, .organizations = {"readers"}}, .seconds = 3600});
+  t.Cite("2fc08a8ba2 6b00a3a6a5 897f268c43 89a2339906 d80f6ad3a2 e9c5cecf47 ee8affe5c6 f4d0622acf f9eaacc454");
   const Value info = AwaitLogin(t, credential)["status"]["userInfo"];
+  t.Cite(
+      "12c580708c 2fc08a8ba2 44b56bc9d6 6b00a3a6a5 897f268c43 89a2339906 92c97c4766 afbbe5fafd d80f6ad3a2 e9c5cecf47 "
+      "ee8affe5c6 f4d0622acf f9eaacc454");
   t.ExpectEq(info["username"], user, "the user");
+  t.Cite("12c580708c 2ab6fa818d 44b56bc9d6 92c97c4766 afbbe5fafd f30a0dae65");
   const bool in_group =
       std::ranges::any_of(info["groups"].items(), [](const Value& group) { return group.AsString() == "readers"; });
   t.Expect(in_group, "the user is in the group that the certificate names");
@@ -108,17 +114,22 @@ BEHAVIOUR("auth/certificates/login-ends-with-its-certificate") {
 
 BEHAVIOUR("auth/certificates/last-as-long-as-asked") {
   const WallTime before = t.cluster().env().Wall();
+  t.Cite("09be75bb86 4f94a5dd70 68b3da45e1 8b4dacc720 9d676080b3");
   const wire::CertificateRequest asked = ClaimsOf(t, CredentialOf(t, {.seconds = 3600}).certificate_pem);
+  t.EndCitation();
   const wire::CertificateRequest usual = ClaimsOf(t, CredentialOf(t, {}).certificate_pem);
   const wire::CertificateRequest longest = ClaimsOf(t, CredentialOf(t, {.seconds = 2'000'000'000}).certificate_pem);
   if (IsRemote(t) && usual.not_after <= t.cluster().env().Wall() + 1h) {
     t.NotApplicable("the controller manager's --cluster-signing-duration is at most an hour");
   }
+  t.Cite("2f1bf7e734 581130d880 a13d0fd109 d847338a07");
   t.InTime([&] {
     t.Expect(asked.not_after >= before + 59min && asked.not_after <= before + 62min, "an hour, as asked");
     t.Expect(asked.not_before <= before, "clocks that are behind accept it, too");
   });
+  t.Cite("a13d0fd109");
   t.Expect(usual.not_after > asked.not_after, "it lasts longer where nothing is asked");
+  t.Cite("2f1bf7e734 50f6622d45 a13d0fd109");
   t.Expect(longest.not_after <= usual.not_after + 10min, "nobody gets more than what is usual");
 }
 
@@ -127,13 +138,20 @@ BEHAVIOUR("auth/certificates/nothing-comes-without-approval") {
   const std::string denied = Request(t, {}).name;
   const std::string unknown = Request(t, {.signer = kOwnSigner}).name;
   Approve(t, unknown);
+  t.Cite("02dfcd0b80 423fa6f6d2 4bbc10eb84 6eb560ad8e ee22e1ba3d f374407aa1");
   t.Eventually("one request is denied", [&] {
     const Value request = t.MustGet(kCertificateSigningRequests, denied);
     return HasCondition(request, "Denied", "True") ||
            t.Update(kCertificateSigningRequests, Decided(request, "Denied"), "approval").ok();
   });
+  t.Cite(
+      "02dfcd0b80 2a1b05c285 38783200c6 423fa6f6d2 4bbc10eb84 6eb560ad8e 71e2e27cdf c0a4b7e75e cac592be32 d608d5cc95 "
+      "d9413949cd ee22e1ba3d f374407aa1 fa1b583d9b");
   // By then the signers have seen the others.
   CredentialOf(t, {});
+  t.Cite(
+      "02dfcd0b80 2a1b05c285 38783200c6 423fa6f6d2 4bbc10eb84 6eb560ad8e 71e2e27cdf c0a4b7e75e cac592be32 d608d5cc95 "
+      "d9413949cd ee22e1ba3d f374407aa1");
   t.Always("no request has a certificate that is pending, denied or for an unknown signer",
            [&] { return !IsIssued(t, pending) && !IsIssued(t, denied) && !IsIssued(t, unknown); });
 }
@@ -156,14 +174,17 @@ BEHAVIOUR("auth/certificates/unfitting-request-fails") {
       {"a server's for clients", {kServingSigner, served, client}},
   };
   t.Step("each of the three signers signs a fitting request");
+  t.Cite("08f21df56d 36701b9256 5c3e223494 953e7c0d94 c6f02f02b3");
   for (const Wanted& fitting : {Wanted{}, {kKubeletSigner, NodeNames("a"), client}, {kServingSigner, served, server}}) {
     CredentialOf(t, fitting);
   }
+  t.EndCitation();
   std::vector<std::string> names;
   for (const auto& [what, wanted] : unfitting) {
     names.push_back(Request(t, wanted).name);
     Approve(t, names.back());
   }
+  t.Cite("02dfcd0b80 5c3e223494 7f8dcfcefe 953e7c0d94 b84b761381 ce922e043a daf769231f f374407aa1");
   for (size_t i = 0; i < names.size(); ++i) {
     const Value request =
         t.EventuallyObject(kCertificateSigningRequests, names[i], std::string(unfitting[i].first) + " fails",
@@ -191,19 +212,25 @@ BEHAVIOUR("auth/certificates/kubelets-are-approved-by-their-rights") {
   };
   const std::string own = ask(user, {kKubeletSigner, NodeNames(node), usages});
   const std::string foreign = ask(other, {kKubeletSigner, NodeNames(node), usages});
+  t.Cite("269ef5f876 3c93decce4 9691629d8e 9bcbb409fa cee46ca51c");
   t.Always("nothing is approved without a right", [&] { return !IsApproved(t, own) && !IsApproved(t, foreign); });
   const std::string roles = "system:certificates.k8s.io:certificatesigningrequests:";
   BindEverywhere(t, user, roles + "selfnodeclient");
+  t.Cite("02e0d798e3 190f6fc85f 1980645c06 269ef5f876 3c93decce4 9691629d8e 9bcbb409fa cee46ca51c f27da9ac30");
   t.Eventually(
       "the node's own request is approved", [&] { return IsApproved(t, own); }, 60s);
+  t.Cite("190f6fc85f 269ef5f876 3c93decce4 9691629d8e 9bcbb409fa cee46ca51c");
   AwaitCertificate(t, own);
+  t.Cite("269ef5f876 3c93decce4 9691629d8e 9bcbb409fa cee46ca51c");
   t.Expect(!IsApproved(t, foreign), "the request of somebody else for it is not");
   BindEverywhere(t, other, roles + "nodeclient");
   t.Eventually(
       "with the right for any node, it is", [&] { return IsApproved(t, foreign); }, 60s);
+  t.EndCitation();
   wire::RequestedNames served = NodeNames(node);
   served.dns_names = {node};
   const std::string serving = ask(user, {kServingSigner, served, {"digital signature", "server auth"}});
+  t.Cite("36701b9256 f06d22f375");
   // Many clusters have an add-on that approves these. The controller manager's own approvals have this message.
   t.Always("a certificate for the node's port awaits a person", [&] {
     const Value request = t.MustGet(kCertificateSigningRequests, serving);
@@ -246,9 +273,11 @@ BEHAVIOUR("auth/certificates/old-requests-are-deleted") {
   const std::string pending = Request(t, {}).name;
   Approve(t, issued);
   AwaitCertificate(t, issued);
+  t.Cite("80bfceeeb6 cfcebe7b09");
   t.Sleep(50min);
   t.MustGet(kCertificateSigningRequests, issued);
   t.EventuallyGone(kCertificateSigningRequests, issued, 75min);
+  t.EndCitation();
   t.MustGet(kCertificateSigningRequests, pending);
 }
 

@@ -46,15 +46,20 @@ BEHAVIOUR("auth/issuer/publishes-what-verifies-its-tokens") {
   }
   Value configuration;
   Value keys;
+  t.Cite("18e3bd99e0 4a24802174 637c6c0e0c 7be3c8d367 a309502aa2 c4dc6094c3");
   t.As({.bearer_token = token}, [&] {
     configuration = MustSend(t, "GET", "/.well-known/openid-configuration", 200).body;
     keys = MustSend(t, "GET", "/openid/v1/jwks", 200, {.accept = "application/jwk-set+json"}).body;
   });
+  t.Cite("18e3bd99e0 4a24802174 637c6c0e0c 7be3c8d367 a309502aa2 c4dc6094c3 d60b25fbca");
   t.ExpectEq(configuration["issuer"], PartOf(t, token, 1)["iss"], "issuer");
+  t.Cite("18e3bd99e0 637c6c0e0c 7be3c8d367 c4dc6094c3");
   t.Expect(configuration["jwks_uri"].AsString().starts_with("https://"), "jwks_uri is an HTTPS URL");
+  t.Cite("0272422f41 18e3bd99e0 31786f5835 637c6c0e0c 6b2a80259b 7be3c8d367 c4dc6094c3");
   const Value key = KeyIn(keys, PartOf(t, token, 0)["kid"]);
   t.Expect(!key.is_null(), "the token's key is published");
   t.Expect(fixtures::Verifies(key, token), "the published key verifies the token");
+  t.EndCitation();
   if (AreKeysPublic(t)) return;
   const std::string config_maps = PathTo(t, client::kConfigMaps);
   t.As({.anonymous = true}, [&] {

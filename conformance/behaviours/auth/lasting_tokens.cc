@@ -34,14 +34,20 @@ BEHAVIOUR("auth/token/a-secret-can-ask-for-one") {
   NeedLogins(t);
   const Value account = t.MustCreate(kServiceAccounts, Named("robot"));
   t.MustCreate(kSecrets, SecretFor("token-of-robot", "robot"));
+  t.Cite("423945acb6 957204548e f5e023233d fabd86726b fdcbeaaf6f");
   const Value secret = AwaitFilled(t, "token-of-robot");
+  t.Cite("423945acb6 f5e023233d fabd86726b fdcbeaaf6f");
   t.ExpectEq(EntryOf(secret, "namespace"), t.ns(), "the entry namespace");
   t.Expect(EntryOf(secret, "ca.crt").starts_with("-----BEGIN CERTIFICATE-----"), "the entry ca.crt is a certificate");
+  t.Cite("423945acb6 c3abfe5f4e f5e023233d fabd86726b fdcbeaaf6f");
   t.ExpectEq(secret["metadata"]["annotations"]["kubernetes.io/service-account.uid"], UidOf(account),
              "the annotation with the account's uid");
+  t.Cite("423945acb6 f5e023233d fabd86726b fdcbeaaf6f");
   const std::string name = "system:serviceaccount:" + t.ns() + ":robot";
+  t.Cite("0af5318e26 3ec6c8249a 423945acb6 9a585243cd f5e023233d fabd86726b fdcbeaaf6f");
   t.As({.bearer_token = EntryOf(secret, "token")},
        [&] { t.ExpectError(t.List(kConfigMaps), 403, "Forbidden", "User \"" + name + "\""); });
+  t.EndCitation();
   t.Step("remove the token");
   t.MustPatch(kSecrets, "token-of-robot", client::PatchType::kMerge, Obj({{"data", Obj({{"token", Value()}})}}));
   t.Expect(IsAccepted(t, EntryOf(AwaitFilled(t, "token-of-robot"), "token")), "there is another one, which works");
@@ -54,13 +60,17 @@ BEHAVIOUR("auth/token/of-a-secret-ends-with-it") {
   const std::string first = EntryOf(AwaitFilled(t, "a"), "token");
   const std::string second = EntryOf(AwaitFilled(t, "b"), "token");
   t.Expect(IsAccepted(t, first) && IsAccepted(t, second), "both tokens are accepted");
+  t.Cite("053348a2d4 5efa9a93af 891312052d");
   t.MustDelete(kSecrets, "a");
   t.Eventually("the token of the deleted Secret is rejected", [&] { return !IsAccepted(t, first); });
   t.Expect(IsAccepted(t, second), "the other one is not");
+  t.Cite("004747973f");
   t.MustDelete(kServiceAccounts, "robot");
   t.EventuallyGone(kSecrets, "b");
+  t.EndCitation();
   t.Eventually("its token is rejected", [&] { return !IsAccepted(t, second); });
   t.Step("a Secret for an account that does not exist");
+  t.Cite("957204548e 9cde49739f");
   t.MustCreate(kSecrets, SecretFor("c", "nobody"));
   t.EventuallyGone(kSecrets, "c");
 }

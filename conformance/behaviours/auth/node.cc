@@ -43,6 +43,7 @@ BEHAVIOUR("auth/node/reads-what-its-pods-use") {
                              {"kind", "TokenRequest"},
                              {"spec", Obj({{"boundObjectRef", bound}})}});
   const client::ObjectRef token{client::kServiceAccounts, t.ns(), "default", "token"};
+  t.Cite("00096beda4 47bd671f8b 6e34689590 b71a1f9f9e");
   t.As(KubeletOf(node), [&] {
     t.Eventually("its kubelet may read the Secret of a pod there", [&] { return t.Get(kSecrets, "used").ok(); });
     t.Must(t.Get(kConfigMaps, "used"), "read the ConfigMap");
@@ -52,6 +53,7 @@ BEHAVIOUR("auth/node/reads-what-its-pods-use") {
     t.ExpectError(t.List(kSecrets), 403, "Forbidden");
     t.ExpectError(t.CreateAt(token, request.Without({"spec", "boundObjectRef"})), 403, "Forbidden");
   });
+  t.Cite("00096beda4 47bd671f8b b71a1f9f9e");
   t.As(KubeletOf(other), [&] {
     t.ExpectError(t.Get(kSecrets, "used"), 403, "Forbidden", "no relationship found");
     if (IsSince(t, 32)) t.ExpectError(t.Get(kPods, "p"), 403, "Forbidden");  // AuthorizeNodeWithSelectors

@@ -25,15 +25,19 @@ BEHAVIOUR("auth/token/of-a-pod-names-its-node") {
   t.MustCreate(client::kPods, PodOnOneOf("p", {node}));
   AwaitBound(t, "p");
   const Value pod = t.MustGet(client::kPods, "p");
+  t.Cite("00677f405b 014c31e5d8 2d8f07907d");
   const Value review = ReviewToken(t, TokenBoundTo(t, pod, "Pod"));
   ExpectNamed(t, review, "pod", pod);
+  t.Cite("00677f405b 2d8f07907d e080091df8");
   ExpectNamed(t, review, "node", node);
 }
 
 BEHAVIOUR("auth/token/bound-to-a-node-dies-with-it") {
   const Value node = t.MustGet(client::kNodes, BareNode(t));
   const std::string token = TokenBoundTo(t, node, "Node");
+  t.Cite("1a66461c31 5040f04622 b064cfce1d");
   ExpectNamed(t, ReviewToken(t, token), "node", node);
+  t.Cite("5040f04622 d937840448 ecef7bd129");
   t.MustDelete(client::kNodes, NameOf(node));
   t.Eventually("the token is rejected", [&] { return !ReviewToken(t, token)["authenticated"].AsBool(); });
 }

@@ -86,6 +86,7 @@ BEHAVIOUR("auth/webhooks/say-what-users-may-do") {
     return Obj({{"allowed", is_allowed}, {"reason", "the-webhook-says-so"}});
   });
   const std::string path = PathTo(t, client::kConfigMaps);
+  t.Cite("be6fc33b7f");
   t.Once([&] {
     t.As({.user = user}, [&] {
       for (int i = 0; i < 3; ++i) MustSend(t, "GET", path, 200);

@@ -29,6 +29,7 @@ std::string OtherNamespace(Context& t) {
 BEHAVIOUR("auth/rbac/denies-what-nothing-allows") {
   std::string user = NewUser(t);
   t.ns();
+  t.Cite("799f5b9baf 7e46d4ae6c 94d15fa91e c7a67195b4");
   t.As({.user = user}, [&] {
     auto list = t.List(kPods);
     t.ExpectError(list, 403, "Forbidden",
@@ -44,14 +45,18 @@ BEHAVIOUR("auth/rbac/denies-what-nothing-allows") {
     Exchange metrics = MustSend(t, "GET", "/metrics", 403);
     t.ExpectSays(metrics.body["message"].AsString(), "cannot get path \"/metrics\"");
   });
+  t.EndCitation();
   t.ExpectError(t.Get(kConfigMaps, "a"), 404, "NotFound");
 }
 
 BEHAVIOUR("auth/rbac/role-grants-in-its-namespace-only") {
   std::string user = NewUser(t);
   std::string other = OtherNamespace(t);
+  t.Cite("fc66d45b61");
   Grant(t, user, "reader", ReadConfigMaps());
+  t.Cite("0e02afe67c 2435831804 46d25aa4c4 5e3797cc5c 7635fc8902 83ca246363 a25639eb23");
   AwaitMayGet(t, user, {kConfigMaps, t.ns(), "a", ""}, true, "the user may get ConfigMaps here");
+  t.Cite("0e02afe67c 2435831804 46d25aa4c4 5432000d7c 5e3797cc5c 7e7683ba9b 83ca246363 a25639eb23");
   t.As({.user = user}, [&] {
     t.MustList(kConfigMaps);
     t.ExpectError(t.Get(kConfigMaps, "a"), 404, "NotFound");
@@ -69,6 +74,7 @@ BEHAVIOUR("auth/rbac/cluster-role-by-role-binding") {
   std::string role = t.UniqueName("kp-reader");
   t.MustCreate(kClusterRoles, Role("ClusterRole", role, ReadConfigMaps()));
   t.MustCreate(kRoleBindings, Binding("RoleBinding", "b", "ClusterRole", role, Arr({UserSubject(user)})));
+  t.Cite("c2b5c5a79b");
   AwaitMayGet(t, user, {kConfigMaps, t.ns(), "a", ""}, true, "the user may get ConfigMaps where the binding is");
   t.Expect(!MayGet(t, user, {kConfigMaps, other, "a", ""}), "nothing in other namespaces");
 }
@@ -78,10 +84,13 @@ BEHAVIOUR("auth/rbac/cluster-role-binding-grants-everywhere") {
   std::string other = OtherNamespace(t);
   std::string role = t.UniqueName("kp-reader");
   Value rules = Arr({Rule({"get", "list"}, {""}, {"configmaps", "nodes"})});
+  t.Cite("c69c082860 fc66d45b61");
   t.MustCreate(kClusterRoles, Role("ClusterRole", role, rules));
   t.MustCreate(kClusterRoleBindings,
                Binding("ClusterRoleBinding", role, "ClusterRole", role, Arr({UserSubject(user)})));
+  t.Cite("2c4b877360 679f8b54a0 a25639eb23 c2b5c5a79b cbe6547e64");
   AwaitMayGet(t, user, {kConfigMaps, t.ns(), "a", ""}, true, "the user may get ConfigMaps here");
+  t.Cite("2c4b877360 679f8b54a0 a0df2a5d32 a25639eb23 c2b5c5a79b cbe6547e64");
   t.As({.user = user}, [&] {
     t.Must(t.ListAt({kConfigMaps, other, "", ""}, {}), "list in another namespace");
     t.Must(t.ListAt({kConfigMaps, "", "", ""}, {}), "list in all namespaces");
@@ -115,6 +124,7 @@ BEHAVIOUR("auth/rbac/subresources-are-granted-apart") {
   Value none = Obj({{"spec", Obj({{"replicas", 0}})}});
   AwaitMayGet(t, user, {kReplicaSets, t.ns(), "web", ""}, true, "the editor may get");
   AwaitMayGet(t, scaler, {kReplicaSets, t.ns(), "web", "scale"}, true, "the scaler may get the scale");
+  t.Cite("88ea7c9344");
   t.As({.user = user}, [&] {
     t.MustPatch(kReplicaSets, "web", PatchType::kMerge, none);
     t.ExpectError(t.Patch(kReplicaSets, "web", PatchType::kMerge, none, "scale"), 403, "Forbidden",
@@ -136,6 +146,7 @@ BEHAVIOUR("auth/rbac/subjects-are-users-groups-and-accounts") {
   t.MustCreate(kRoleBindings, Binding("RoleBinding", "b", "Role", "reader",
                                       Arr({GroupSubject(group), AccountSubject(t.ns(), "robot")})));
   std::string user = NewUser(t);
+  t.Cite("2990ce72ef b2f01d0083 d03723b563");
   t.Eventually("a member of the group may list", [&] {
     bool may = false;
     t.As({.user = user, .groups = {group}}, [&] { may = t.List(kConfigMaps).ok(); });
@@ -144,6 +155,7 @@ BEHAVIOUR("auth/rbac/subjects-are-users-groups-and-accounts") {
   t.As({.user = user}, [&] { t.ExpectError(t.List(kConfigMaps), 403, "Forbidden"); });
   std::string robot = RequestToken(t, "robot")["status"]["token"].str();
   std::string other = RequestToken(t, "default")["status"]["token"].str();
+  t.Cite("2990ce72ef 602a6af323 8009688995 b2f01d0083 d03723b563");
   t.As({.bearer_token = robot}, [&] { t.MustList(kConfigMaps); });
   t.As({.bearer_token = other}, [&] { t.ExpectError(t.List(kConfigMaps), 403, "Forbidden"); });
 }
@@ -152,14 +164,17 @@ BEHAVIOUR("auth/rbac/takes-effect-and-is-revoked-at-once") {
   std::string user = NewUser(t);
   client::ObjectRef ref{kConfigMaps, t.ns(), "a", ""};
   t.Step("bind a role that does not exist yet");
+  t.Cite("12ef6d70b1 93dc33feb2 a95543e6c4 fe4dc22ef9");
   t.MustCreate(kRoleBindings, Binding("RoleBinding", "b", "Role", "late", Arr({UserSubject(user)})));
   t.Expect(!MayGet(t, user, ref), "a missing role grants nothing");
   t.MustCreate(kRoles, Role("Role", "late", ReadConfigMaps()));
   AwaitMayGet(t, user, ref, true, "the role takes effect once it exists");
+  t.Cite("12ef6d70b1 93dc33feb2 fe4dc22ef9");
   t.MustUpdate(kRoles, Role("Role", "late", Arr({Rule({"list"}, {""}, {"configmaps"})})));
   AwaitMayGet(t, user, ref, false, "a verb removed from the role is denied");
   t.MustUpdate(kRoles, Role("Role", "late", ReadConfigMaps()));
   AwaitMayGet(t, user, ref, true, "and granted again");
+  t.Cite("93dc33feb2");
   t.MustDelete(kRoleBindings, "b");
   AwaitMayGet(t, user, ref, false, "without the binding nothing is granted");
 }
@@ -167,6 +182,7 @@ BEHAVIOUR("auth/rbac/takes-effect-and-is-revoked-at-once") {
 BEHAVIOUR("auth/rbac/role-ref-never-changes") {
   t.MustCreate(kRoleBindings, Binding("RoleBinding", "b", "Role", "one", Arr({UserSubject("x")})));
   Value other = Binding("RoleBinding", "b", "Role", "two", Arr({UserSubject("x")}));
+  t.Cite("d0c0304854");
   ExpectCause(t, t.MustFail(t.Update(kRoleBindings, other), 422, "Invalid"), "roleRef", "FieldValueInvalid");
   Value subjects = Arr({UserSubject("y")});
   t.MustUpdate(kRoleBindings, Binding("RoleBinding", "b", "Role", "one", subjects));
@@ -217,10 +233,12 @@ BEHAVIOUR("auth/rbac/apply-creates-for-those-who-may-create") {
   t.MustCreate(kConfigMaps, ConfigMap("there"));
   Grant(t, user, "changes", Arr({Rule({"get", "patch"}, {""}, {"configmaps"})}));
   AwaitMayGet(t, user, {kConfigMaps, t.ns(), "there", ""}, true, "the user may get and patch ConfigMaps");
+  t.Cite("799f5b9baf");
   t.As({.user = user}, [&] {
     t.Must(apply("there"), "apply to an existing object");
     t.ExpectError(apply("missing"), 403, "Forbidden");
   });
+  t.EndCitation();
   t.ExpectError(t.Get(kConfigMaps, "missing"), 404, "NotFound");
 }
 
@@ -231,6 +249,7 @@ BEHAVIOUR("auth/rbac/paths-are-granted-by-cluster-roles") {
   t.MustCreate(kClusterRoles, Role("ClusterRole", role, Arr({rule})));
   t.MustCreate(kClusterRoleBindings,
                Binding("ClusterRoleBinding", role, "ClusterRole", role, Arr({UserSubject(user)})));
+  t.Cite("eaee4f1fe0");
   t.Eventually("the user may read /metrics", [&] {
     int status = 0;
     t.As({.user = user}, [&] { status = Send(t, "GET", "/metrics", {.accept = "*/*"}).status; });
@@ -240,6 +259,7 @@ BEHAVIOUR("auth/rbac/paths-are-granted-by-cluster-roles") {
     MustSend(t, "GET", "/openapi/v3", 200);
     MustSend(t, "GET", "/metrics/none", 403, {.accept = "*/*"});
   });
+  t.EndCitation();
   ExpectCause(t, t.MustFail(t.Create(kRoles, Role("Role", "paths", Arr({rule}))), 422, "Invalid"),
               "rules[0].nonResourceURLs", "FieldValueInvalid");
 }
@@ -257,11 +277,13 @@ BEHAVIOUR("auth/rbac/cluster-roles-are-put-together-by-label") {
   t.EventuallyObject(kClusterRoles, whole, "it has the rules of the role with the label",
                      [&](const Value& role) { return role["rules"] == Arr({widgets}); });
   t.Step("view, edit and admin are aggregated in the same way");
+  t.Cite("322d1c244c d26c33c2ab");
   for (const char* name : {"view", "edit", "admin"}) {
     t.EventuallyObject(kClusterRoles, name, "it has the rule", [&](const Value& role) {
       return std::ranges::any_of(role["rules"].items(), [&](const Value& rule) { return rule == widgets; });
     });
   }
+  t.EndCitation();
   t.MustDelete(kClusterRoles, NameOf(part));
   t.EventuallyObject(kClusterRoles, whole, "the rules are removed with that role",
                      [](const Value& role) { return role["rules"].empty(); });
@@ -271,10 +293,12 @@ BEHAVIOUR("auth/rbac/default-roles-allow-what-they-say") {
   std::string viewer = NewUser(t, "viewer");
   std::string editor = NewUser(t, "editor");
   std::string admin = NewUser(t, "admin");
+  t.Cite("2d2f0fd042");
   for (const auto& [user, role] : {std::pair{viewer, "view"}, std::pair{editor, "edit"}, std::pair{admin, "admin"}}) {
     t.MustCreate(kRoleBindings, Binding("RoleBinding", role, "ClusterRole", role, Arr({UserSubject(user)})));
     AwaitMayGet(t, user, {kConfigMaps, t.ns(), "a", ""}, true, std::string(role) + " may get ConfigMaps");
   }
+  t.EndCitation();
   t.As({.user = viewer}, [&] {
     t.ExpectError(t.List(client::kSecrets), 403, "Forbidden");
     t.ExpectError(t.List(kRoles), 403, "Forbidden");
@@ -290,6 +314,7 @@ BEHAVIOUR("auth/rbac/default-roles-allow-what-they-say") {
     t.ExpectError(t.DeleteAt({client::kNamespaces, "", t.ns(), ""}), 403, "Forbidden");
     t.ExpectError(t.ListAt({client::kNodes, "", "", ""}, {}), 403, "Forbidden");
   });
+  t.Cite("2d2f0fd042 daae6229e9");
   t.Expect(t.Get(kClusterRoles, "cluster-admin").ok(), "the role cluster-admin exists");
 }
 
@@ -305,7 +330,9 @@ BEHAVIOUR("auth/rbac/masters-need-no-role") {
         .AsBool();
   };
   const client::ObjectRef binding{client::kClusterRoleBindings, "", "cluster-admin", ""};
+  t.Cite("daae6229e9");
   const Value kept = t.Must(t.GetAt(binding), "read the binding of that group");
+  t.Cite("889ba25d14 fcc1278011");
   // An API server that restarts would create it again.
   t.Once([&] {
     t.Must(t.DeleteAt(binding), "delete it");

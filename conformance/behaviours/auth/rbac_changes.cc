@@ -87,7 +87,9 @@ BEHAVIOUR("auth/rbac/subjects-match-by-kind-and-namespace") {
                        Arr({GroupSubject(group), AccountSubject("", "local"), AccountSubject(other, "foreign")})));
   const std::string here = "system:serviceaccount:" + t.ns();
   const std::string there = "system:serviceaccount:" + other;
+  t.Cite("9a6e845755 aa396c251f ca260d7305");
   for (const std::string& user : {here + ":local", there + ":foreign"}) AwaitReadable(t, user, "a");
+  t.Cite("aa396c251f ca260d7305");
   for (const std::string& user : {there + ":local", here + ":foreign", here + ":local2", group})
     AwaitReadable(t, user, "");
 }
@@ -143,6 +145,7 @@ BEHAVIOUR("auth/rbac/escalation-is-checked-in-updates") {
 BEHAVIOUR("auth/rbac/a-binding-without-subjects-grants-nothing") {
   const std::string name = t.UniqueName("role");
   t.MustCreate(client::kClusterRoles, Role("ClusterRole", name, Arr({GetRule("a")})));
+  t.Cite("fa6de7e9a4");
   for (const auto& [resource, kind] :
        {std::pair(kRoleBindings, "RoleBinding"), {client::kClusterRoleBindings, "ClusterRoleBinding"}}) {
     const std::string user = NewUser(t);

@@ -41,8 +41,10 @@ BEHAVIOUR("autoscaling/metrics/of-pods") {
   const Value metric = Obj({{"metric", Obj({{"name", "requests"}})}, {"target", Target("AverageValue", "20")}});
   t.Step("each pod has 30 requests, so more of them do not help");
   t.MustCreate(kHorizontalPodAutoscalers, WithBounds(Autoscaler({Obj({{"type", "Pods"}, {"pods", metric}})}), 1, 3));
+  t.Cite("16a5663132 337fb45aca 64e5e181db 762e4dde48");
   AwaitReplicas(t, 3);
   const Value scaler = AwaitCondition(t, "ScalingActive", "True ValidMetricFound");
+  t.Cite("059d68881c 16a5663132 337fb45aca 50cc0e5ba1 60b9bd833f 64e5e181db 762e4dde48 b804b271b1");
   t.ExpectEq(scaler["status"]["currentMetrics"][0]["pods"]["current"]["averageValue"], "30", "the average");
 }
 
@@ -54,6 +56,7 @@ BEHAVIOUR("autoscaling/metrics/of-an-object") {
                             {"metric", Obj({{"name", "requests"}})},
                             {"target", Target("AverageValue", "10")}});
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({Obj({{"type", "Object"}, {"object", object}})}));
+  t.Cite("88e3362e34 a718b6919f b7eb9208e6 cb01f2c524 d029e1f0f1 d4b23fb453");
   AwaitReplicas(t, 3);
 }
 
@@ -71,6 +74,7 @@ BEHAVIOUR("autoscaling/metrics/of-one-container") {
   const Value scaler =
       WithoutWaiting(Autoscaler({Obj({{"type", "ContainerResource"}, {"containerResource", metric}})}));
   t.MustCreate(kHorizontalPodAutoscalers, scaler);
+  t.Cite("7cb51d9bea f1b8574ef4 fb9e383fe0 feda5815c5");
   AwaitReplicas(t, 1, 180s);
 }
 

@@ -19,14 +19,18 @@ void ExpectInvalid(Context& t, const Value& scaler, std::string_view field) {
 
 BEHAVIOUR("autoscaling/object/watches-the-cpu-by-default") {
   const Value made = t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({}).Without({"spec", "minReplicas"}));
+  t.Cite("e2a97b46e0");
   t.ExpectEq(made["spec"]["minReplicas"], 1, "minReplicas");
+  t.Cite("2f338aaa02");
   t.ExpectEq(made["spec"]["metrics"], Arr({CpuMetric(80)}), "the metrics");
 }
 
 BEHAVIOUR("autoscaling/object/is-one-in-both-versions") {
   Value old = Autoscaler({}).With("apiVersion", "autoscaling/v1");
+  t.Cite("2c0052532a 907da73c62 c91fa784e8");
   t.MustCreate(kOldAutoscalers, old.With({"spec", "targetCPUUtilizationPercentage"}, 50));
   t.ExpectEq(t.MustGet(kHorizontalPodAutoscalers, "web")["spec"]["metrics"], Arr({CpuMetric(50)}), "its metrics in v2");
+  t.Cite("2c0052532a c91fa784e8");
   const Value metrics = Arr({CpuMetric(60), ExternalMetric("jobs", "AverageValue", "5")});
   t.MustPatch(kHorizontalPodAutoscalers, "web", client::PatchType::kMerge,
               Obj({{"spec", Obj({{"metrics", metrics}})}}));
@@ -42,7 +46,9 @@ BEHAVIOUR("autoscaling/object/is-one-in-both-versions") {
 
 BEHAVIOUR("autoscaling/object/needs-bounds-that-fit") {
   const Value scaler = Autoscaler({CpuMetric(50)});
+  t.Cite("ae9b2f7e12");
   ExpectInvalid(t, WithBounds(scaler, 5, 4), "spec.maxReplicas");
+  t.EndCitation();
   ExpectInvalid(t, WithBounds(scaler, 1, 0), "spec.maxReplicas");
   ExpectInvalid(t, WithBounds(scaler, -1, 4), "spec.minReplicas");
   t.MustCreate(kHorizontalPodAutoscalers, WithBounds(scaler, 4, 4));
@@ -63,8 +69,11 @@ BEHAVIOUR("autoscaling/object/limits-windows-and-periods") {
     return scaler.With({"spec", "behavior", "scaleUp"}, changed);
   };
   ExpectInvalid(t, with("stabilizationWindowSeconds", 3601), "spec.behavior.scaleUp.stabilizationWindowSeconds");
+  t.Cite("d0fc6d34cd");
   ExpectInvalid(t, with("periodSeconds", 1801), "spec.behavior.scaleUp.policies[0].periodSeconds");
+  t.Cite("98f1004a2e");
   ExpectInvalid(t, with("value", 0), "spec.behavior.scaleUp.policies[0].value");
+  t.EndCitation();
   t.MustCreate(kHorizontalPodAutoscalers, with("stabilizationWindowSeconds", 3600));
 }
 

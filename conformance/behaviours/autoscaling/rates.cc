@@ -35,6 +35,9 @@ BEHAVIOUR("autoscaling/rates/add-what-policies-allow-in-a-period") {
   MakeWeb(t, 2);
   const Value rules = Rules({Policy("Pods", 1, 60), Policy("Percent", 100, 60)});
   const Value scaler = WithoutWaiting(Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}));
+  t.Cite(
+      "00f5432f62 0283182d4f 0c4d0efa2d 1d399f1aed 208776492e 2a5cb74706 39490d8051 76c99624bb 79cf5dc928 90c8482dc0 "
+      "bc16ae8fb0 ca1f7b36df");
   // A controller that is restarted has forgotten what it added.
   t.Once([&] {
     t.MustCreate(kHorizontalPodAutoscalers, scaler.With({"spec", "behavior", "scaleUp"}, rules));
@@ -42,6 +45,7 @@ BEHAVIOUR("autoscaling/rates/add-what-policies-allow-in-a-period") {
     t.Always(
         "no more are added in a minute", [&] { return ReplicasOf(t) == 4; }, 50s);
   });
+  t.Cite("0c4d0efa2d ca1f7b36df de864de461");
   AwaitReplicas(t, 8, 90s);
 }
 
@@ -50,6 +54,7 @@ BEHAVIOUR("autoscaling/rates/take-the-smallest-change-of-min") {
   MakeWeb(t, 2);
   const Value rules = Rules({Policy("Pods", 1, 600), Policy("Percent", 100, 600)}, "Min");
   const Value scaler = WithoutWaiting(Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}));
+  t.Cite("15f7eaad92 1d399f1aed 76c99624bb f4136df63f");
   t.Once([&] {
     t.MustCreate(kHorizontalPodAutoscalers, scaler.With({"spec", "behavior", "scaleUp"}, rules));
     AwaitReplicas(t, 3);
@@ -62,6 +67,7 @@ BEHAVIOUR("autoscaling/rates/a-direction-can-be-disabled") {
   const Value rules = Rules({Policy("Percent", 100, 15)}, "Disabled");
   const Value scaler = WithoutWaiting(Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}));
   t.MustCreate(kHorizontalPodAutoscalers, scaler.With({"spec", "behavior", "scaleDown"}, rules));
+  t.Cite("f4136df63f fc603280f6");
   AwaitCondition(t, "ScalingLimited", "True ScaleDownLimit");
   t.ExpectEq(ReplicasOf(t), 3, "the replicas");
 }
@@ -75,6 +81,7 @@ BEHAVIOUR("autoscaling/rates/shrink-after-five-minutes") {
     t.Always(
         "there are three", [&] { return ReplicasOf(t) == 3; }, 280s);
   });
+  t.Cite("f645ecf153");
   AwaitReplicas(t, 1, 600s);
 }
 
@@ -84,11 +91,13 @@ BEHAVIOUR("autoscaling/rates/wait-for-a-window") {
   const Value scaler = WithoutWaiting(Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}));
   t.MustCreate(kHorizontalPodAutoscalers,
                scaler.With({"spec", "behavior", "scaleDown", "stabilizationWindowSeconds"}, 60));
+  t.Cite("570bfd52bf 830f01b515 8b38a0656f");
   AwaitCondition(t, "AbleToScale", "True ScaleDownStabilized");
   t.InTime([&] {
     t.Always(
         "there are three", [&] { return ReplicasOf(t) == 3; }, 40s);
   });
+  t.Cite("570bfd52bf 7f010cd1d8 830f01b515 8b38a0656f");
   AwaitReplicas(t, 1, 120s);
 }
 
@@ -98,6 +107,7 @@ BEHAVIOUR("autoscaling/rates/count-removals-for-a-long-period") {
   const auto with_period = [](const Value& object, int seconds) {
     return object.With({"spec", "behavior", "scaleDown"}, Rules({Policy("Pods", 1, seconds)}));
   };
+  t.Cite("34ba38e17c 79cf5dc928 90c8482dc0 bc16ae8fb0 d0fc6d34cd");
   // A controller that is restarted has forgotten what it removed.
   t.Once([&] {
     t.MustCreate(kHorizontalPodAutoscalers,
@@ -106,6 +116,7 @@ BEHAVIOUR("autoscaling/rates/count-removals-for-a-long-period") {
     t.Always(
         "no more are removed", [&] { return ReplicasOf(t) == 2; }, 330s);
   });
+  t.EndCitation();
   t.Step("shorten the period");
   t.MustPatch(kHorizontalPodAutoscalers, "web", client::PatchType::kMerge, with_period(Obj({}), 60));
   AwaitReplicas(t, 1);

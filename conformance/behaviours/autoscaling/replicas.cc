@@ -12,6 +12,9 @@ BEHAVIOUR("autoscaling/replicas/follow-a-metric") {
   ServeMetrics(t, "queue", {"jobs=30"});
   MakeWeb(t, 1);
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}));
+  t.Cite(
+      "1baf445d14 21b953769e 340a1f2927 4efbbec44c 59365b3133 5e75c50e2b a718b6919f b7eb9208e6 b88f22cd70 d8aaabd833 "
+      "d8ea140051");
   AwaitReplicas(t, 3);
   t.Always("there are three", [&] { return ReplicasOf(t) == 3; });
 }
@@ -21,9 +24,11 @@ BEHAVIOUR("autoscaling/replicas/follow-the-cpu") {
   MakeWeb(t, 1, {"burn", "--cpu=0.1"});
   t.Step("each pod uses 100m of a processor and requests 20m, so more of them do not help");
   t.MustCreate(kHorizontalPodAutoscalers, WithBounds(Autoscaler({CpuMetric(100)}), 1, 3));
+  t.Cite("37b7f600f7 5ad614711a 92b93a0b81 9d50c5dde0 ed95ed9f34");
   AwaitReplicas(t, 3, 180s);
   const Value scaler = AwaitCondition(t, "ScalingActive", "True ValidMetricFound");
   const Value& current = scaler["status"]["currentMetrics"][0]["resource"]["current"];
+  t.Cite("1ce0ff3e82 37b7f600f7 5ad614711a 92b93a0b81 9d50c5dde0 ed95ed9f34");
   t.Expect(current["averageUtilization"].AsInt() > 100, "the status has the utilization");
 }
 
@@ -31,6 +36,7 @@ BEHAVIOUR("autoscaling/replicas/stay-while-a-metric-is-near-its-target") {
   ServeMetrics(t, "queue", {"jobs=21"});
   MakeWeb(t, 2);
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}));
+  t.Cite("e84091e05d");
   AwaitCondition(t, "ScalingActive", "True ValidMetricFound");
   t.Always("there are two", [&] {
     const int64_t replicas = ReplicasOf(t);
@@ -54,6 +60,7 @@ BEHAVIOUR("autoscaling/replicas/are-the-most-that-a-metric-asks-for") {
   MakeWeb(t, 3);
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({ExternalMetric("mails", "AverageValue", "10"),
                                                       ExternalMetric("jobs", "AverageValue", "10")}));
+  t.Cite("2bdbf30bd4 32b6b1fb2f fda7add432 fe6329445e");
   AwaitReplicas(t, 5);
 }
 
@@ -63,12 +70,15 @@ BEHAVIOUR("autoscaling/replicas/do-not-shrink-while-a-metric-is-unknown") {
   const Value unknown = ExternalMetric("nobody-serves-this", "AverageValue", "10");
   t.MustCreate(kHorizontalPodAutoscalers,
                WithoutWaiting(Autoscaler({unknown, ExternalMetric("jobs", "AverageValue", "10")})));
+  t.Cite("2660f6e9b5");
   AwaitCondition(t, "ScalingActive", "False FailedGetExternalMetric");
   t.ExpectEq(ReplicasOf(t), 3, "the replicas");
+  t.EndCitation();
   t.Step("another metric asks for more");
   const Value metrics = Arr({unknown, ExternalMetric("mails", "AverageValue", "10")});
   t.MustPatch(kHorizontalPodAutoscalers, "web", client::PatchType::kMerge,
               Obj({{"spec", Obj({{"metrics", metrics}})}}));
+  t.Cite("67aa186293");
   AwaitReplicas(t, 5);
 }
 
@@ -76,6 +86,7 @@ BEHAVIOUR("autoscaling/replicas/stay-within-the-bounds") {
   ServeMetrics(t, "queue", {"jobs=100"});
   MakeWeb(t, 2);
   t.MustCreate(kHorizontalPodAutoscalers, WithBounds(Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}), 1, 3));
+  t.Cite("2bdbf30bd4 a9a809c70c");
   const Value scaler = AwaitCondition(t, "ScalingLimited", "True TooManyReplicas");
   t.ExpectEq(scaler["status"]["desiredReplicas"], 3, "desiredReplicas");
   AwaitReplicas(t, 3);
@@ -143,7 +154,9 @@ BEHAVIOUR("autoscaling/replicas/of-every-kind-with-a-scale") {
     const Value target = Obj({{"apiVersion", kind.version}, {"kind", kind.kind}, {"name", "web"}});
     const Value scaler = Autoscaler({ExternalMetric("jobs", "AverageValue", "10")});
     t.MustCreate(kHorizontalPodAutoscalers, scaler.With({"spec", "scaleTargetRef"}, target));
+    t.Cite("340a1f2927 e9e4b7bc72 ed95ed9f34");
     AwaitReplicas(t, 3, 60s, kind.resource);
+    t.EndCitation();
     t.MustDelete(kHorizontalPodAutoscalers, "web");
     t.EventuallyGone(kHorizontalPodAutoscalers, "web");
     t.MustDelete(kind.resource, "web", {.propagation = client::Propagation::kForeground});

@@ -14,18 +14,26 @@ BEHAVIOUR("autoscaling/status/says-what-was-seen-and-done") {
   const Value metric = ExternalMetric("jobs", "AverageValue", "10");
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({metric}));
   AwaitReplicas(t, 3);
+  t.Cite("0ea29b6bed");
   const Value scaler = t.EventuallyObject(
       kHorizontalPodAutoscalers, "web", "it has seen three replicas",
       [](const Value& now) { return now["status"]["currentReplicas"] == Value(3); }, 60s);
+  t.EndCitation();
   const Value& status = scaler["status"];
+  t.Cite("fff788423b");
   t.ExpectEq(status["desiredReplicas"], 3, "desiredReplicas");
+  t.EndCitation();
   t.Expect(!status["lastScaleTime"].empty(), "lastScaleTime is there");
   const Value current = Obj({{"metric", Obj({{"name", "jobs"}})}, {"current", Obj({{"averageValue", "10"}})}});
   const Value& shown = status["currentMetrics"][0];
+  t.Cite("0c7a7224b8 150960eb0e 91702fa803");
   t.ExpectEq(shown["type"], "External", "the type of the metric");
   t.ExpectEq(shown["external"]["metric"]["name"], "jobs", "its name");
+  t.Cite("059d68881c 0c7a7224b8 150960eb0e 3f55195e85 91702fa803");
   t.ExpectEq(shown["external"]["current"]["averageValue"], current["current"]["averageValue"], "its value");
+  t.Cite("bd368ba936");
   t.Expect(HasCondition(scaler, "AbleToScale", "True"), "it is able to scale");
+  t.EndCitation();
   t.Eventually("an event about the change", [&] {
     for (const Value& event : EventsAbout(t, scaler, "SuccessfulRescale")) {
       if (t.Says(event["message"].AsString(), "New size: 3; reason: external metric jobs")) return true;
@@ -36,7 +44,9 @@ BEHAVIOUR("autoscaling/status/says-what-was-seen-and-done") {
 
 BEHAVIOUR("autoscaling/status/a-missing-target") {
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}));
+  t.Cite("bd368ba936");
   const Value scaler = AwaitCondition(t, "AbleToScale", "False FailedGetScale");
+  t.EndCitation();
   t.ExpectSays(ConditionOf(scaler, "AbleToScale")["message"].AsString(), "\"web\" not found");
 }
 
@@ -72,6 +82,7 @@ BEHAVIOUR("autoscaling/status/a-container-without-request") {
   t.MustCreate(kDeployments, web);
   AwaitRollout(t, "web");
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({CpuMetric(50)}));
+  t.Cite("f170e497d4");
   const Value scaler = t.EventuallyObject(
       kHorizontalPodAutoscalers, "web", "it names the container",
       [&](const Value& now) {

@@ -28,6 +28,7 @@ BEHAVIOUR("autoscaling/replicas/take-unready-pods-for-idle") {
          "open its gate");
   t.EventuallyObject(kPods, first, "it is ready", IsReady);
   t.MustCreate(kHorizontalPodAutoscalers, WithoutWaiting(Autoscaler({CpuMetric(400)})));
+  t.Cite("8bbb8239ae dd5b0d905d");
   AwaitCondition(t, "ScalingActive", "True ValidMetricFound", "web", 180s);
   t.Always(
       "it has as many pods: that one alone would need two", [&] { return ReplicasOf(t) == int64_t{kReplicas}; }, 60s);
@@ -44,6 +45,7 @@ BEHAVIOUR("autoscaling/replicas/take-unmeasured-pods-for-busy") {
   const Value metric = Obj({{"metric", Obj({{"name", "requests"}})}, {"target", target}});
   const Value scaler = WithoutWaiting(Autoscaler({Obj({{"type", "Pods"}, {"pods", metric}})}));
   t.MustCreate(kHorizontalPodAutoscalers, scaler.With({"spec", "scaleTargetRef", "kind"}, "ReplicaSet"));
+  t.Cite("8bbb8239ae dd5b0d905d f25004392a");
   AwaitCondition(t, "ScalingActive", "True ValidMetricFound");
   t.Always(
       "there are two, although the pod with metrics does little", [&] { return ReplicasOf(t, kReplicaSets) == 2; },

@@ -67,10 +67,15 @@ BEHAVIOUR("batch/cronjob/names-jobs-by-their-time") {
   const Value cron = t.MustCreate(kCronJobs, Yearly());
   MakeOverdue(t);
   const std::string due = LastTime(t);
+  t.Cite("6184875b72 6c03b0976d ac5bcadccf");
   const Value job = t.EventuallyObject(kJobs, NameAt(due), "it is there", [](const Value&) { return true; });
+  t.Cite("c1489f99ee");
   t.ExpectEq(ControllerOf(job)["uid"], UidOf(cron), "its controller");
+  t.EndCitation();
   t.ExpectEq(job["metadata"]["labels"]["app"], "tick", "the label of the template");
+  t.Cite("126113e22d 5db0e55921 b7235f40fa cdc1e04985");
   t.ExpectEq(job["metadata"]["annotations"][kScheduledTime], due, "the annotation with the time");
+  t.Cite("b63ed15352 ff74a6e4f9");
   t.EventuallyObject(kCronJobs, "tick", "the status has the time and the Job", [&](const Value& now) {
     const Value& status = now["status"];
     return status["lastScheduleTime"].AsString() == due && status["active"][0]["uid"].AsString() == UidOf(job);
@@ -92,6 +97,7 @@ BEHAVIOUR("batch/cronjob/starts-one-job-for-each-time") {
   const Value cron = t.EventuallyObject(kCronJobs, "tick", "the controller finds the Job again", [&](const Value& now) {
     return knows_the_time(now) || !EventsAbout(t, now, "UnexpectedJob").empty();
   });
+  t.Cite("4dbe7e8854");
   t.Always("there is one Job, and no failed attempt to create another",
            [&] { return Jobs(t).size() == 1 && EventsAbout(t, cron, "FailedCreate").empty(); });
 }
@@ -100,25 +106,33 @@ BEHAVIOUR("batch/cronjob/follows-its-time-zone") {
   t.MustCreate(kCronJobs, Yearly().With({"spec", "timeZone"}, "Asia/Tokyo"));
   MakeOverdue(t);
   const std::string due = LastTime(t, "+09:00");
+  t.Cite("b6a5a7c292 d4d1e9bc93");
   const Value job = t.EventuallyObject(kJobs, NameAt(due), "it is there", [](const Value&) { return true; });
+  t.Cite("b6a5a7c292 d4d1e9bc93 fecff2b318");
   t.ExpectEq(job["metadata"]["annotations"][kScheduledTime], due, "the annotation with the time");
 }
 
 BEHAVIOUR("batch/cronjob/rests-while-suspended") {
   t.MustCreate(kCronJobs, Yearly().With({"spec", "suspend"}, true));
   MakeOverdue(t);
+  t.Cite("1d8eedc0cc");
   t.Always(
       "no Job", [&] { return Jobs(t).empty(); }, 1s);
+  t.EndCitation();
   t.MustPatch(kCronJobs, "tick", client::PatchType::kMerge, Obj({{"spec", Obj({{"suspend", false}})}}));
+  t.Cite("1d8eedc0cc 3f38b96d39 d047e9ccf9");
   t.Eventually("the missed Job", [&] { return Jobs(t).size() == 1; });
 }
 
 BEHAVIOUR("batch/cronjob/leaves-out-what-is-too-late") {
   t.MustCreate(kCronJobs, Yearly().With({"spec", "startingDeadlineSeconds"}, 1));
   MakeOverdue(t);
+  t.Cite("14bee6f4d8 6263a25138 af2bf222e8");
   t.Always(
       "no Job", [&] { return Jobs(t).empty(); }, 1s);
+  t.EndCitation();
   t.Step("allow any delay");
+  t.Cite("5257854362 6263a25138 db823c9c14");
   t.MustPatch(kCronJobs, "tick", client::PatchType::kMerge,
               Obj({{"spec", Obj({{"startingDeadlineSeconds", Value()}})}}));
   t.Eventually("the missed Job", [&] { return Jobs(t).size() == 1; });
@@ -136,10 +150,12 @@ BEHAVIOUR("batch/cronjob/keeps-the-asked-history") {
 BEHAVIOUR("batch/cronjob/forbid-waits-for-the-last-job") { JobsOfTwoMinutes(t, "Forbid"); }
 
 BEHAVIOUR("batch/cronjob/replace-stops-the-last-job") {
+  t.Cite("d7c4269b80 fc91eb7e19");
   t.InTime([&] { t.ExpectEq(JobsOfTwoMinutes(t, "Replace").size(), size_t{1}, "number of Jobs"); });
 }
 
 BEHAVIOUR("batch/cronjob/allow-lets-jobs-run-together") {
+  t.Cite("23e5ea25de 4dbe7e8854 6184875b72 d7c4269b80");
   t.InTime([&] { t.ExpectEq(JobsOfTwoMinutes(t, "Allow").size(), size_t{2}, "number of Jobs"); });
 }
 

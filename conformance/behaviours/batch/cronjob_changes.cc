@@ -51,7 +51,9 @@ BEHAVIOUR("batch/cronjob/a-new-schedule-is-for-times-to-come") {
 BEHAVIOUR("batch/cronjob/warns-of-many-missed-times") {
   const Value cron = t.MustCreate(kCronJobs, Rarely("0 * * * *"));
   PretendStart(t, FirstOfYear(t, 1));
+  t.Cite("6669ad55cd");
   AwaitEvent(t, cron, "TooManyMissedTimes", "too many missed start times");
+  t.EndCitation();
   t.Eventually("it starts the last one", [&] { return t.MustList(kJobs).size() == 1; });
 }
 
@@ -64,9 +66,11 @@ BEHAVIOUR("batch/cronjob/a-new-template-is-for-later-jobs") {
   color("green");
   PretendStart(t, FirstOfYear(t, 2));
   t.MustPatch(kCronJobs, "rare", client::PatchType::kMerge, Obj({{"spec", Obj({{"suspend", false}})}}));
+  t.Cite("b21321efc1");
   t.Eventually("its Job", [&] { return t.MustList(kJobs).size() == 1; });
   const Value job = t.MustList(kJobs)[0];
   t.ExpectEq(job["metadata"]["labels"]["color"], "green", "the label of the template");
+  t.EndCitation();
   color("blue");
   t.Always(
       "the Job stays as it is",

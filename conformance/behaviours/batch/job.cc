@@ -59,7 +59,11 @@ BEHAVIOUR("batch/job/runs-until-enough-pods-have-succeeded") {
   NeedPodsThatEnd(t);
   const auto pods = t.Watch(kPods);
   t.MustCreate(kJobs, Job({"exit", "0"}).With({"spec", "completions"}, 3).With({"spec", "parallelism"}, 2));
+  t.Cite(
+      "10751c66ad 1d868c1708 406acc8888 4f444afb7b 4f56c91f5f 6434b5d6ec 69074d9e1b 7203f00d2c 9237f0a622 ac53152fa0 "
+      "be6705fbd9 c5e4806b8d c6b40f4c57 f4cf6de3d3");
   t.ExpectEq(ExpectSuccess(t, "CompletionsReached")["status"]["succeeded"], 3, "pods that have succeeded");
+  t.Cite("4f444afb7b");
   t.Step("replay the history of the pods: never more than 2 at work");
   std::set<std::string> active;
   for (const WatchRecord& record : pods->events()) {
@@ -73,19 +77,24 @@ BEHAVIOUR("batch/job/gives-up-at-its-backoff-limit") {
   NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kJobs, Job({"exit", "1"}).With({"spec", "backoffLimit"}, 0));
+  t.Cite("00e97b5c80 0619145daa 296f91b4cd 406acc8888 6c9aa8d1dc a0f75f284a d2d4992907 dd06e9e282");
   t.ExpectEq(ExpectFailure(t, "BackoffLimitExceeded")["status"]["failed"], 1, "pods that have failed");
 }
 
 BEHAVIOUR("batch/job/waits-before-it-tries-again") {
   NeedPodsThatEnd(t);
   t.KeepContainersAlive();
+  t.Cite("298fdc119c 91676ddeb7");
   // A controller that restarts forgets how long it has to wait.
   t.Once([&] {
     t.MustCreate(kJobs, Job({"exit", "1"}).With({"spec", "backoffLimit"}, 1));
     ExpectFailure(t, "BackoffLimitExceeded");
   });
+  t.Cite("42d79ffcec b5da2b6815");
   std::vector<Value> pods = t.MustList(kPods, {.label_selector = kSelector});
+  t.Cite("298fdc119c 42d79ffcec 56277386ae 91676ddeb7 b5da2b6815");
   t.ExpectEq(pods.size(), size_t{2}, "number of pods");
+  t.EndCitation();
   const auto created = [](const Value& pod) { return pod["metadata"]["creationTimestamp"]; };
   std::ranges::sort(pods, {}, [&](const Value& pod) { return created(pod).str(); });
   t.Expect(SecondsBetween(created(pods[0]), created(pods[1])) >= 10, "the second one came 10 s after the first");
@@ -100,8 +109,11 @@ BEHAVIOUR("batch/job/stops-at-its-deadline") {
 BEHAVIOUR("batch/job/gives-each-pod-an-index") {
   NeedPodsThatEnd(t);
   t.MustCreate(kJobs, IndexedJob(2, {"exit", "0"}).With({"spec", "parallelism"}, 2));
+  t.Cite("9c6bfc2195");
   t.ExpectEq(ExpectSuccess(t, "CompletionsReached")["status"]["completedIndexes"], "0,1", "completedIndexes");
+  t.Cite("d77f79751e");
   std::set<std::string> hosts;
+  t.Cite("5da9c845fb d77f79751e");
   for (const Value& pod : t.MustList(kPods, {.label_selector = kSelector})) {
     const std::string index = pod["metadata"]["annotations"][kIndex].str();
     t.ExpectEq(pod["metadata"]["labels"][kIndex], index, "the label with the index");
@@ -116,6 +128,7 @@ BEHAVIOUR("batch/job/counts-failures-by-index") {
   NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kJobs, IndexedJob(2, {"exit", "1"}).With({"spec", "backoffLimitPerIndex"}, 0));
+  t.Cite("0ef5f5a7b4");
   t.ExpectEq(ExpectFailure(t, "FailedIndexes")["status"]["failedIndexes"], "0,1", "failedIndexes");
 }
 
@@ -125,6 +138,7 @@ BEHAVIOUR("batch/job/fails-by-its-failure-policy") {
   const Value codes = Obj({{"operator", "In"}, {"values", Arr({42})}});
   const Value rule = Obj({{"action", "FailJob"}, {"onExitCodes", codes}});
   t.MustCreate(kJobs, Job({"exit", "42"}).With({"spec", "podFailurePolicy"}, Obj({{"rules", Arr({rule})}})));
+  t.Cite("a55ecb811a");
   ExpectFailure(t, "PodFailurePolicy");
   t.ExpectEq(t.MustList(kPods, {.label_selector = kSelector}).size(), size_t{1}, "number of pods");
 }
@@ -133,25 +147,31 @@ BEHAVIOUR("batch/job/succeeds-by-its-success-policy") {
   NeedPodsThatEnd(t);
   const Value policy = Obj({{"rules", Arr({Obj({{"succeededIndexes", "0"}})})}});
   t.MustCreate(kJobs, IndexedJob(2, {"exit", "0"}).With({"spec", "successPolicy"}, policy));
+  t.Cite("0d188925c1");
   t.ExpectEq(ExpectSuccess(t, "SuccessPolicy")["status"]["completedIndexes"], "0", "completedIndexes");
 }
 
 BEHAVIOUR("batch/job/rests-while-suspended") {
   t.KeepContainersAlive();
   t.MustCreate(kJobs, Job({}).With({"spec", "parallelism"}, 2));
+  t.Cite("059102ee39 10751c66ad");
   t.Eventually("two pods", [&] { return ActivePods(t, kSelector).size() == 2; });
+  t.EndCitation();
   const Value first_start = t.EventuallyObject(kJobs, "sum", "it has started", [](const Value& started) {
     return !started["status"]["startTime"].is_null();
   })["status"]["startTime"];
   Suspend(t, true);
+  t.Cite("b012875f3e");
   const Value job = AwaitCondition(t, "Suspended");
   t.ExpectEq(ConditionOf(job, "Suspended")["reason"], "JobSuspended", "the reason");
+  t.EndCitation();
   t.Eventually("the pods are gone", [&] { return t.MustList(kPods, {.label_selector = kSelector}).empty(); });
   // This also lets the clock pass the second of the first start.
   t.Always(
       "no pod is created", [&] { return ActivePods(t, kSelector).empty(); }, 1s);
   Suspend(t, false);
   t.Eventually("two pods again", [&] { return ActivePods(t, kSelector).size() == 2; });
+  t.Cite("b012875f3e");
   t.EventuallyObject(kJobs, "sum", "it has a new start time, and no pod counts as failed", [&](const Value& resumed) {
     const Value& status = resumed["status"];
     return HasCondition(resumed, "Suspended", "False") && !status["startTime"].is_null() &&
@@ -189,6 +209,7 @@ BEHAVIOUR("batch/job/counts-pods-that-others-delete") {
   t.KeepContainersAlive();
   t.MustCreate(kJobs, Job({"exit", "0", "--after=1s"}));
   t.Eventually("its pod", [&] { return ActivePods(t, kSelector).size() == 1; });
+  t.Cite("6a0305d23f 8d34ea1683");
   t.Once([&] {
     WhileAway(t, kControllers, [&] {
       const std::string pod = NameOf(t.MustList(kPods, {.label_selector = kSelector}).at(0));
@@ -197,6 +218,7 @@ BEHAVIOUR("batch/job/counts-pods-that-others-delete") {
     });
     t.ExpectEq(ExpectSuccess(t, "CompletionsReached")["status"]["succeeded"], 1, "pods that have succeeded");
   });
+  t.Cite("8d34ea1683");
   t.Eventually("the pod is gone, and was not replaced",
                [&] { return t.MustList(kPods, {.label_selector = kSelector}).empty(); });
 }
@@ -215,7 +237,9 @@ BEHAVIOUR("batch/job/leaves-jobs-of-other-controllers") {
 BEHAVIOUR("batch/job/goes-when-its-time-is-over") {
   NeedPodsThatEnd(t);
   t.MustCreate(kJobs, Job({"exit", "0"}).With({"spec", "ttlSecondsAfterFinished"}, 0));
+  t.Cite("aba1b8fd0d");
   t.EventuallyGone(kJobs, "sum");
+  t.EndCitation();
   t.Eventually("its pods are gone, too", [&] { return t.MustList(kPods, {.label_selector = kSelector}).empty(); });
 }
 

@@ -55,9 +55,13 @@ BEHAVIOUR("batch/job/tries-each-index-as-often-as-it-may") {
   NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kJobs, TaskByIndex(3, 1));
+  t.Cite("429068c157");
   const Value job = AwaitEnd(t, "Failed", "FailedIndexes", 60s);
+  t.Cite("429068c157 aec72a13dd");
   t.ExpectEq(job["status"]["completedIndexes"], "0", "completedIndexes");
+  t.Cite("3a9e9a4432 429068c157 9040ef7b73 aec72a13dd b9407f8243");
   t.ExpectEq(job["status"]["failedIndexes"], "1,2", "failedIndexes");
+  t.Cite("00e97b5c80 429068c157");
   t.ExpectEq(job["status"]["failed"], 4, "pods that have failed: two for each of these indexes");
 }
 
@@ -65,6 +69,7 @@ BEHAVIOUR("batch/job/gives-an-index-up-by-its-failure-policy") {
   NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kJobs, TaskByIndex(2, 5).With({"spec", "podFailurePolicy"}, RuleForOne("FailIndex")));
+  t.Cite("0ef5f5a7b4 51ebe51530");
   const Value job = AwaitEnd(t, "Failed", "FailedIndexes");
   t.ExpectEq(job["status"]["failedIndexes"], "1", "failedIndexes");
   t.ExpectEq(job["status"]["failed"], 1, "pods that have failed");
@@ -76,11 +81,13 @@ BEHAVIOUR("batch/job/ends-with-too-many-failed-indexes") {
   // One after the other, so that the last one still runs when the third one is too many.
   const Value pods = Task({"exit", "$(JOB_COMPLETION_INDEX)", "--after=$(JOB_COMPLETION_INDEX)s"})["spec"]["template"];
   t.MustCreate(kJobs, TaskByIndex(10, 0).With({"spec", "maxFailedIndexes"}, 1).With({"spec", "template"}, pods));
+  t.Cite("b3a56b7bc5");
   const Value job = AwaitEnd(t, "Failed", "MaxFailedIndexesExceeded");
   // Nodes may start the pods in any order, so any two indexes but 0 can be the first to fail.
   const std::string failed = job["status"]["failedIndexes"].str();
   t.Expect(!failed.starts_with("0") && failed.find_first_of(",-") != std::string::npos,
            "failedIndexes has at least two indexes and not 0, but it is " + failed);
+  t.EndCitation();
   t.Expect(ActivePods(t, kOfTask).empty(), "no pod runs any more");
 }
 
@@ -102,6 +109,7 @@ BEHAVIOUR("batch/job/leaves-disrupted-pods-out-of-account") {
              {kPods, t.ns(), NameOf(first), "eviction"},
              Obj({{"apiVersion", "policy/v1"}, {"kind", "Eviction"}, {"metadata", Obj({{"name", NameOf(first)}})}})),
          "evict the pod");
+  t.Cite("dc96a81532");
   // The back-off counts from the container's end, by the clock of its node.
   t.InTime([&] {
     t.Eventually("another one takes its place", [&] {
@@ -123,6 +131,7 @@ BEHAVIOUR("batch/job/restarts-containers-in-place-when-asked") {
                              pod.With("restartPolicy", "OnFailure")
                                  .With("containers", Arr({container}))
                                  .With("volumes", Arr({Obj({{"name", "v"}, {"emptyDir", Value::EmptyObject()}})}))));
+  t.Cite("714d1e32ef");
   const Value job = AwaitEnd(t, "Complete", "CompletionsReached");
   t.ExpectEq(job["status"]["succeeded"], 1, "pods that have succeeded");
   t.Expect(job["status"]["failed"].AsInt() == 0, "none has failed");
@@ -135,10 +144,12 @@ BEHAVIOUR("batch/job/one-success-is-enough-without-a-number") {
   NeedPodsThatEnd(t);
   const Value job = Task({"exit", "0"}).With({"spec", "parallelism"}, 2);
   t.MustCreate(kJobs, job);
+  t.Cite("27d2a038f9");
   const Value done = AwaitEnd(t, "Complete", "CompletionsReached");
   t.Expect(done["spec"]["completions"].is_null(), "it has no completions");
   const int64_t succeeded = done["status"]["succeeded"].AsInt();
   t.Expect(succeeded == 1 || succeeded == 2, "one or both of its pods have succeeded");
+  t.EndCitation();
   t.MustDelete(kJobs, "task", {.propagation = client::Propagation::kBackground});
   t.EventuallyGone(kJobs, "task");
   t.Step("a Job that needs no pod");
@@ -156,8 +167,10 @@ BEHAVIOUR("batch/job/succeeds-by-a-number-of-indexes") {
                             .With({"spec", "completions"}, 2)
                             .With({"spec", "parallelism"}, rule == all ? 2 : 1)
                             .With({"spec", "successPolicy"}, Obj({{"rules", Arr({rule})}})));
+    t.Cite("0b135f8714 5aaf6eeba5 881cbf97f5");
     const Value job = AwaitEnd(t, "Complete", "SuccessPolicy");
     t.ExpectEq(job["status"]["completedIndexes"], rule == all ? "0,1" : "0", "completedIndexes");
+    t.EndCitation();
     t.MustDelete(kJobs, "task", {.propagation = client::Propagation::kBackground});
     t.EventuallyGone(kJobs, "task");
   }

@@ -31,6 +31,7 @@ BEHAVIOUR("batch/job/gets-no-pod-after-it-is-complete") {
   const auto pods = WatchPods(t, "app=task");
   t.MustCreate(client::kJobs, TaskJob());
   AwaitTaskComplete(t);
+  t.Cite("56277386ae");
   t.Eventually("the watch has reported its pod", [&] { return !CreatedPods(*pods).empty(); });
   t.Always("only one pod was created", [&] { return CreatedPods(*pods).size() == 1; });
 }

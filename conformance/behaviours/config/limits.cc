@@ -49,12 +49,14 @@ BEHAVIOUR("config/limits/give-containers-what-they-do-not-say") {
   const Value pod = t.MustCreate(kPods, Pod("a")
                                             .With({"spec", "containers"}, Arr({one.With("resources", said)}))
                                             .With({"spec", "initContainers"}, Arr({first})));
+  t.Cite("2a2dd02b22 4842e794e8 6a980a322c 8d7a47b3f3 ec65fc5781");
   t.ExpectEq(pod["spec"]["containers"][0]["resources"],
              Needing(Obj({{"cpu", "200m"}, {"memory", "256Mi"}}), Obj({{"cpu", "500m"}, {"memory", "256Mi"}})),
              "its own values are kept");
   t.ExpectEq(pod["spec"]["initContainers"][0]["resources"],
              Needing(Obj({{"cpu", "100m"}, {"memory", "64Mi"}}), Obj({{"cpu", "500m"}, {"memory", "128Mi"}})),
              "the init container has all defaults");
+  t.EndCitation();
   t.ExpectEq(pod["metadata"]["annotations"]["kubernetes.io/limit-ranger"],
              "LimitRanger plugin set: cpu limit for container c; cpu, memory request for init container first; cpu, "
              "memory limit for init container first",
@@ -75,14 +77,18 @@ BEHAVIOUR("config/limits/refuse-what-is-too-small-or-too-large") {
   t.LeaveAlone(PodAspect::kResources);
   const Value rules = Obj({{"min", Obj({{"cpu", "100m"}})}, {"max", Obj({{"cpu", "1"}, {"memory", "1Gi"}})}});
   Limit(t, "sizes", ForContainers(rules));
+  t.Cite("86bc47fef0 a1559d7e0f a43560b37a b745a2b318 d196d6b5d0");
   ExpectRefusal(t, PodNeeding("small", Needing(Obj({{"cpu", "50m"}}), Obj({{"cpu", "1"}}))),
                 "minimum cpu usage per Container is 100m, but request is 50m");
+  t.Cite("86bc47fef0 872e24e14f a1559d7e0f a43560b37a b745a2b318");
   const Value large = PodNeeding("large", Needing(Obj({{"cpu", "1"}}), Obj({{"cpu", "2"}, {"memory", "2Gi"}})));
   for (std::string_view each : {"maximum cpu usage per Container is 1, but limit is 2",
                                 "maximum memory usage per Container is 1Gi, but limit is 2Gi"}) {
     t.ExpectError(t.Create(kPods, large), 403, "Forbidden", each);  // in any order
   }
+  t.Cite("86bc47fef0 a1559d7e0f a43560b37a b745a2b318");
   t.ExpectError(t.Get(kPods, "small"), 404, "NotFound");
+  t.Cite("86bc47fef0 a1559d7e0f a43560b37a");
   t.MustCreate(kPods, PodNeeding("right", Needing(Obj({{"cpu", "100m"}}), Obj({{"cpu", "1"}, {"memory", "1Gi"}}))));
 }
 
@@ -92,8 +98,10 @@ BEHAVIOUR("config/limits/bound-how-far-a-limit-exceeds-its-request") {
   Limit(t, "ratio", ForContainers(Obj({{"maxLimitRequestRatio", Obj({{"cpu", "2"}})}})));
   ExpectRefusal(t, PodNeeding("a", Needing(Obj({{"cpu", "100m"}}), Obj({{"cpu", "300m"}}))),
                 "cpu max limit to request ratio per Container is 2, but provided ratio is 3.000000");
+  t.Cite("c96f2b7f46");
   ExpectRefusal(t, Pod("a"),
                 "cpu max limit to request ratio per Container is 2, but no request is specified or request is 0");
+  t.EndCitation();
   t.MustCreate(kPods, PodNeeding("a", Needing(Obj({{"cpu", "100m"}}), Obj({{"cpu", "200m"}}))));
 }
 
@@ -106,6 +114,7 @@ BEHAVIOUR("config/limits/add-up-the-containers-of-a-pod") {
     const Value& container = one["spec"]["containers"][0];
     return one.With({"spec", "containers"}, Arr({container, container.With("name", "d")}));
   };
+  t.Cite("53b9c6e24d 86bc47fef0 a1559d7e0f");
   ExpectRefusal(t, pod("a", "300m"), "maximum cpu usage per Pod is 500m, but limit is 600m");
   t.MustCreate(kPods, pod("b", "250m"));
 }
@@ -127,10 +136,12 @@ BEHAVIOUR("config/limits/are-for-init-containers-too") {
 BEHAVIOUR("config/limits/bound-claims") {
   const Value sizes = Obj({{"min", Obj({{"storage", "1Gi"}})}, {"max", Obj({{"storage", "2Gi"}})}});
   Limit(t, "sizes", Arr({sizes.With("type", "PersistentVolumeClaim")}));
+  t.Cite("4eb50e27d6 86bc47fef0 a1559d7e0f a43560b37a");
   t.ExpectError(
       t.Create(kPersistentVolumeClaims, Claim("a", "", "3Gi")), 403, "Forbidden",
       "persistentvolumeclaims \"a\" is forbidden: maximum storage usage per PersistentVolumeClaim is 2Gi, but "
       "request is 3Gi");
+  t.Cite("86bc47fef0 a1559d7e0f a43560b37a");
   t.ExpectError(t.Create(kPersistentVolumeClaims, Claim("a", "", "500Mi")), 403, "Forbidden",
                 "minimum storage usage per PersistentVolumeClaim is 1Gi, but request is 500Mi");
   t.MustCreate(kPersistentVolumeClaims, Claim("a", "", "2Gi"));
@@ -151,8 +162,10 @@ BEHAVIOUR("config/limits/leave-what-exists-alone") {
   NeedNoDefaultResources(t);
   t.MustCreate(kPods, Pod("old"));
   Limit(t, "sizes", ForContainers(Obj({{"min", Obj({{"cpu", "100m"}})}, {"max", Obj({{"cpu", "1"}})}})));
+  t.Cite("012df33610");
   const Value old = t.MustPatch(kPods, "old", PatchType::kMerge, WithLabels(Obj({}), Obj({{"x", "y"}})));
   t.Expect(old["spec"]["containers"][0]["resources"].empty(), "it still has no resources");
+  t.EndCitation();
   const Value young = t.MustCreate(kPods, Pod("young"));
   t.ExpectEq(young["spec"]["containers"][0]["resources"]["limits"], Obj({{"cpu", "1"}}), "a new one has limits");
 }
@@ -161,6 +174,7 @@ BEHAVIOUR("config/limits/a-default-may-contradict-a-request") {
   t.LeaveAlone(PodAspect::kCpu);
   Limit(t, "sizes", ForContainers(Obj({{"default", Obj({{"cpu", "500m"}})}})));
   const Value pod = PodNeeding("a", Obj({{"requests", Obj({{"cpu", "700m"}})}}));
+  t.Cite("8b27da02e0 df41ca8994");
   ExpectCause(t, t.MustFail(t.Create(kPods, pod), 422, "Invalid"), "spec.containers[0].resources.requests",
               "FieldValueInvalid");
 }

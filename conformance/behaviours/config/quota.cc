@@ -40,20 +40,25 @@ BEHAVIOUR("config/quota/refuses-what-does-not-fit") {
   LimitUse(t, "few", Obj({{"services", "1"}}));
   t.MustCreate(kServices, HeadlessService("a"));
   AwaitUse(t, "few", Obj({{"services", "1"}}));
+  t.Cite("4e86b843ef 5ec86a2f9b b745a2b318");
   t.ExpectError(t.Create(kServices, HeadlessService("b")), 403, "Forbidden",
                 "services \"b\" is forbidden: exceeded quota: few, requested: services=1, used: services=1, "
                 "limited: services=1");
+  t.Cite("b745a2b318");
   t.ExpectError(t.Get(kServices, "b"), 404, "NotFound");
+  t.EndCitation();
   AwaitUse(t, "few", Obj({{"services", "1"}}));
 }
 
 BEHAVIOUR("config/quota/counts-objects-of-any-kind") {
   LimitUse(t, "few", Obj({{"count/deployments.apps", "1"}, {"count/services", "1"}}));
   const Value labels = Obj({{"app", "a"}});
+  t.Cite("9233be8416 b2f32d3000 f709cbaa43");
   t.MustCreate(kDeployments, Deployment("a", 0, labels));
   t.ExpectError(t.Create(kDeployments, Deployment("b", 0, labels)), 403, "Forbidden",
                 "requested: count/deployments.apps=1, used: count/deployments.apps=1, limited: "
                 "count/deployments.apps=1");
+  t.EndCitation();
   t.MustCreate(kServices, HeadlessService("a"));
 }
 
@@ -63,10 +68,12 @@ BEHAVIOUR("config/quota/containers-must-say-what-is-limited") {
   NeedNoDefaultResources(t);
   LimitUse(t, "compute", Obj({{"limits.memory", "1Gi"}, {"requests.cpu", "1"}}));
   const Value pod = Pod("a");
+  t.Cite("b48097d106");
   t.ExpectError(t.Create(kPods, pod), 403, "Forbidden",
                 "failed quota: compute: must specify limits.memory for: c; requests.cpu for: c");
   const Value container = Needing(pod["spec"]["containers"][0], Obj({{"cpu", "100m"}}), Obj({{"memory", "64Mi"}}));
   t.MustCreate(kPods, pod.With({"spec", "containers"}, Arr({container})));
+  t.EndCitation();
   AwaitUse(t, "compute", Obj({{"limits.memory", "64Mi"}, {"requests.cpu", "100m"}}));
 }
 
@@ -82,8 +89,11 @@ BEHAVIOUR("config/quota/adds-up-what-containers-need") {
         .With({"spec", "containers"},
               Arr({Needing(one, Obj({{"cpu", "100m"}})), Needing(one.With("name", "d"), Obj({{"cpu", "200m"}}))}));
   };
+  t.Cite("9233be8416 a7597d60f5 b030c3dcf7 c446018e70");
   t.MustCreate(kPods, pod("a", "50m"));
+  t.Cite("53b9c6e24d 9233be8416 a7597d60f5 b030c3dcf7 c446018e70");
   AwaitUse(t, "compute", Obj({{"requests.cpu", "300m"}}));
+  t.Cite("9233be8416 a7597d60f5 b030c3dcf7 c446018e70");
   t.Step("an init container needs more than all the others together");
   t.ExpectError(t.Create(kPods, pod("b", "500m")), 403, "Forbidden",
                 "requested: requests.cpu=500m, used: requests.cpu=300m, limited: requests.cpu=700m");
@@ -163,6 +173,7 @@ BEHAVIOUR("config/quota/can-be-less-than-what-is-used") {
   LimitUse(t, "few", Obj({{"services", "3"}}));
   for (const char* name : {"a", "b"}) CreateCountableService(t, HeadlessService(name));
   t.MustPatch(kResourceQuotas, "few", PatchType::kMerge, Obj({{"spec", Obj({{"hard", Obj({{"services", "1"}})}})}}));
+  t.Cite("8d1b63b5c9 9086599468");
   t.EventuallyObject(kResourceQuotas, "few", "the new limit takes effect",
                      [](const Value& quota) { return quota["status"]["hard"]["services"].AsString() == "1"; });
   t.ExpectEq(t.MustList(kServices).size(), 2, "existing objects stay");
@@ -189,6 +200,7 @@ BEHAVIOUR("config/quota/scopes-choose-the-pods") {
   const Value other = Obj({{"spec", Obj({{"scopes", Arr({"NotTerminating"})}})}});
   ExpectCause(t, t.MustFail(t.Patch(kResourceQuotas, "jobs", PatchType::kMerge, other), 422, "Invalid"), "spec.scopes",
               "FieldValueInvalid");
+  t.Cite("26d79d06a1");
   const Value wrong = Named("wrong").With("spec", terminating.With("hard", Obj({{"services", "1"}})));
   ExpectCause(t, t.MustFail(t.Create(kResourceQuotas, wrong), 422, "Invalid"), "spec.scopes", "FieldValueInvalid");
 }

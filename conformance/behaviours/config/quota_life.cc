@@ -40,6 +40,7 @@ BEHAVIOUR("config/quota/follows-the-life-of-objects") {
   for (const auto& each : cases) hard = hard.With(each.counted_as, "100");
   LimitUse(t, "all", hard);
   t.ExpectEq(t.MustGet(kResourceQuotas, "all")["status"]["hard"], hard, "status.hard");
+  t.Cite("193f4aa258 9086599468 c526e465c1");
   // Controllers may add ConfigMaps and Secrets to the namespace at any time, so the usage is compared with a list.
   for (const auto& each : cases) {
     const std::string what = each.counted_as;
@@ -88,6 +89,7 @@ BEHAVIOUR("config/quota/follows-the-life-of-pods-by-scope") {
     t.MustDelete(kPods, "a");
     for (const std::string& scope : counting) AwaitUsed(t, scope, "pods", "0");
   };
+  t.Cite("030252b21a 280da09de4 2ae5c70b2f 2d3a693956 5b55074901 6f6727c72e 73a05e0838");
   expect("a pod without requests", idle, {"besteffort", "notterminating"});
   expect("a pod with a request", asking, {"notbesteffort", "notterminating"});
   expect("a pod with a deadline", asking.With({"spec", "activeDeadlineSeconds"}, 3600),

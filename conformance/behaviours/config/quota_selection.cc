@@ -13,10 +13,12 @@ BEHAVIOUR("config/quota/counts-storage-by-its-class") {
   const std::string group = t.UniqueName("class");
   const std::string of_class = group + ".storageclass.storage.k8s.io/requests.storage";
   LimitUse(t, "disks", Obj({{of_class, "1Gi"}, {"requests.storage", "3Gi"}}));
+  t.Cite("15bc41bb58");
   t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi"));
   t.ExpectError(t.Create(kPersistentVolumeClaims, Claim("b", group, "1Gi")), 403, "Forbidden",
                 "exceeded quota: disks, requested: " + of_class + "=1Gi");
   t.MustCreate(kPersistentVolumeClaims, Claim("b", "", "2Gi"));
+  t.Cite("15bc41bb58 4eb50e27d6");
   t.ExpectError(t.Create(kPersistentVolumeClaims, Claim("c", "", "1Gi")), 403, "Forbidden",
                 "exceeded quota: disks, requested: requests.storage=1Gi");
 }
@@ -29,6 +31,7 @@ BEHAVIOUR("config/quota/selects-pods-by-their-priority") {
   const Value of_class = Obj({{"scopeName", "PriorityClass"}, {"operator", "In"}, {"values", Arr({priority})}});
   LimitUse(t, "important", Obj({{"pods", "1"}}),
            Obj({{"scopeSelector", Obj({{"matchExpressions", Arr({of_class})}})}}));
+  t.Cite("0c809857e0 685320858d");
   t.MustCreate(kPods, Pod("a"));
   t.MustCreate(kPods, important("b"));
   t.ExpectError(t.Create(kPods, important("c")), 403, "Forbidden", "exceeded quota: important");

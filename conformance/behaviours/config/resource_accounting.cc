@@ -63,6 +63,7 @@ BEHAVIOUR("config/quota/bounds-each-compute-resource-exactly") {
   LimitUse(t, "q",
            Parsed("{requests.ephemeral-storage: 1Gi, limits.ephemeral-storage: 2Gi, hugepages-2Mi: 4Mi, "
                   "requests.kubeproof.test/widgets: '2'}"));
+  t.Cite("6a8a5752af 9b5de0b57c af2b426e4d c3c187d1ed f923d5f717");
   for (const auto& [resources, denial] : {
            std::pair("{}", ""),
            {"{requests: {ephemeral-storage: 1024Mi}, limits: {ephemeral-storage: 2Gi}}", ""},
@@ -84,6 +85,7 @@ BEHAVIOUR("config/quota/all-scopes-must-match") {
       {scopeName: PriorityClass, operator: NotIn, values: [unused]},
       {scopeName: CrossNamespacePodAffinity, operator: Exists}]}})"));
   const Value local = Parsed("{topologyKey: kubernetes.io/hostname}");
+  t.Cite("0c809857e0 167e060f89 3f992605a4 8e75bf5bbe 98c3303b86 be8235613f");
   for (const char* kind : {"podAffinity", "podAntiAffinity"}) {
     t.Step(kind);
     for (const Value& term :
@@ -139,6 +141,7 @@ BEHAVIOUR("config/quota/charges-defaults-and-overhead") {
   t.MustCreate(kLimitRanges, RangeOf("[{type: Container, default: {cpu: 300m}, defaultRequest: {cpu: 100m}}]"));
   LimitUse(t, "q", Parsed("{cpu: 200m, limits.cpu: 600m}"));
   const Value pod = IdlePod("a").With({"spec", "containers"}, Arr({Container("a"), Container("b")}));
+  t.Cite("585dc5a779 eb10f17bed");
   AwaitPodDenial(t, pod.With({"spec", "runtimeClassName"}, runtime), "requested: cpu=250m,limits.cpu=650m");
   TryPod(t, pod, "");
 }
@@ -149,6 +152,7 @@ BEHAVIOUR("config/limits/bounds-are-inclusive-and-follow-edits") {
   t.MustCreate(kLimitRanges, RangeOf(R"([{type: PersistentVolumeClaim, min: {storage: 1Gi}},
       {type: Container, min: {cpu: 100m}, max: {cpu: '1'}, maxLimitRequestRatio: {cpu: 2500m}},
       {type: Pod, min: {memory: 1Mi}, max: {memory: 1Gi}}])"));
+  t.Cite("b9bc3e9b95");
   AwaitPodDenial(t, IdlePodWith("{}"), "minimum memory usage per Pod is 1Mi.  No request");
   for (const auto& [resources, denial] : {
            std::pair("{limits: {cpu: 100m, memory: 1Mi}}", ""),
@@ -163,6 +167,7 @@ BEHAVIOUR("config/limits/bounds-are-inclusive-and-follow-edits") {
     t.Step(resources);
     TryPod(t, IdlePodWith(resources), denial);
   }
+  t.EndCitation();
   t.Step("replace the limits");
   t.MustPatch(kLimitRanges, "range", PatchType::kMerge, RangeOf("[{type: Container, max: {cpu: '2'}}]"));
   AwaitPodDenial(t, IdlePodWith("{limits: {cpu: '3'}}"), "per Container is 2");
@@ -184,7 +189,9 @@ BEHAVIOUR("config/limits/do-not-reach-a-namespace-with-a-similar-name") {
   t.Must(t.CreateAt({kResourceQuotas, other, "", ""}, Named("q").With({"spec", "hard", "pods"}, "0")),
          "create a quota");
   const Value pod = IdlePodWith("{limits: {cpu: 100m}}");
+  t.Cite("7e7683ba9b");
   await_denial(pod, "maximum cpu usage");
+  t.Cite("7e7683ba9b b030c3dcf7 b272208766 c446018e70");
   await_denial(IdlePodWith("{}"), "exceeded quota");
   t.MustCreate(kPods, pod);
 }
@@ -217,7 +224,9 @@ BEHAVIOUR("config/quota/selects-claims-by-their-attributes-class") {
       {scopeName: VolumeAttributesClass, operator: In, values: [gold]}]}})"));
   const Value claim = Claim("a", t.UniqueName("absent"), "1Gi");
   const auto create = [&](const Value& object) { return t.Create(kPersistentVolumeClaims, object, {.dry_run = true}); };
+  t.Cite("4eb50e27d6 6dde0ccdaa");
   ExpectAdmission(t, create(claim.With({"spec", "volumeAttributesClassName"}, "gold")), "exceeded quota: q");
+  t.Cite("6dde0ccdaa");
   ExpectAdmission(t, create(claim.With({"spec", "volumeAttributesClassName"}, "silver")), "");
   ExpectAdmission(t, create(claim), "");
 }

@@ -93,6 +93,7 @@ BEHAVIOUR("batch/job/follows-edits-of-its-parallelism") {
   EditStatus(t, kPods, pods[0], "phase: Succeeded");
   ReportReady(t, pods[2], 1h);
   AwaitFields(t, kJobs, "task", "status: {active: 3, ready: 1, succeeded: 1}");
+  t.Cite("3d09e75edc");
   Edit(t, kJobs, "task", "spec: {parallelism: 1}");
   t.ExpectEq(AwaitActivePods(t, "app=task", 1)[0], pods[2], "the remaining pod, which should be the ready one");
   Edit(t, kJobs, "task", "spec: {parallelism: 0}");
@@ -106,6 +107,7 @@ BEHAVIOUR("batch/job/counts-pods-while-new-ones-are-refused") {
   LimitUse(t, "none", Fields("pods: '0'"));
   EditStatus(t, kPods, pod, "phase: Succeeded");
   AwaitFields(t, kJobs, "task", "status: {succeeded: 1}");
+  t.Cite("c2c5f7df97");
   AwaitFields(t, kPods, pod, "metadata: {finalizers: null}");
 }
 
@@ -123,7 +125,9 @@ BEHAVIOUR("batch/job/keeps-the-pod-that-was-ready-first") {
 BEHAVIOUR("batch/job/forgets-indexes-beyond-its-new-size") {
   const Words pods = StartWorkload(t, kJobs, "task", 6, "completionMode: Indexed");
   for (const size_t index : {0U, 2U, 3U, 4U}) EditStatus(t, kPods, pods[index], "phase: Succeeded");
+  t.Cite("4f56c91f5f e528174532 fd898df553");
   AwaitFields(t, kJobs, "task", "status: {completedIndexes: '0,2-4', succeeded: 4}");
+  t.EndCitation();
   AwaitFields(t, kPods, pods[4], "metadata: {finalizers: null}");
   Edit(t, kJobs, "task", "spec: {parallelism: 4, completions: 4}");
   AwaitFields(t, kJobs, "task", "status: {completedIndexes: '0,2,3', succeeded: 3, failed: 0}");
@@ -194,6 +198,7 @@ BEHAVIOUR("batch/job/applies-the-first-failure-rule-that-matches") {
                    Exited(t, "init", each.init_code) + "], containerStatuses: [" + Exited(t, "c", 0) + ", " +
                    Exited(t, "d", 7) + "]");
   }
+  t.Cite("0e9f8be7a8 8f6a943cf9 a7a09892df c64f0c9397 dd06e9e282");
   for (const Case& each : cases) {
     AwaitOutcome(t, each.name, "Failed", each.fails_job ? "PodFailurePolicy" : "BackoffLimitExceeded");
   }
@@ -205,6 +210,7 @@ BEHAVIOUR("batch/job/adds-up-the-restarts-of-all-containers") {
   const Words pods = AwaitActivePods(t, "app=task", 2);
   EditStatus(t, kPods, pods[0], "containerStatuses: [{name: c, restartCount: 1}, {name: d, restartCount: 2}]");
   ReportReady(t, pods[0], 1h);
+  t.Cite("6c9aa8d1dc a0f75f284a");
   AwaitFields(t, kJobs, "task", "status: {active: 2, ready: 1, conditions: null}");
   EditStatus(t, kPods, pods[1], "initContainerStatuses: [{name: init, restartCount: 1}]");
   AwaitOutcome(t, "task", "Failed", "BackoffLimitExceeded");
@@ -213,11 +219,16 @@ BEHAVIOUR("batch/job/adds-up-the-restarts-of-all-containers") {
 BEHAVIOUR("batch/job/fails-when-a-limit-is-lowered") {
   StartWorkload(t, kJobs, "late", 2, "activeDeadlineSeconds: 3600");
   FailPod(t, StartWorkload(t, kJobs, "failing", 1, "backoffLimit: 1")[0], 1);
+  t.Cite("296f91b4cd 6434b5d6ec");
   AwaitFields(t, kJobs, "failing", "status: {active: 1, failed: 1, conditions: null}");
+  t.EndCitation();
   Edit(t, kJobs, "failing", "spec: {backoffLimit: 0}");
   Edit(t, kJobs, "late", "spec: {activeDeadlineSeconds: 1}");
+  t.Cite("d20be04d00");
   AwaitOutcome(t, "failing", "Failed", "BackoffLimitExceeded");
+  t.EndCitation();
   AwaitOutcome(t, "late", "Failed", "DeadlineExceeded");
+  t.Cite("d20be04d00");
   for (const std::string job : {"failing", "late"}) {
     AwaitFields(t, kJobs, job, "status: {active: 0, failed: 2, completionTime: null}");
     AwaitActivePods(t, "app=" + job, 0);
@@ -229,6 +240,7 @@ BEHAVIOUR("batch/job/a-success-rule-counts-only-its-own-indexes") {
                                    "completionMode: Indexed, successPolicy: {rules: [{succeededIndexes: '0,3'}, "
                                    "{succeededIndexes: '1-2,5', succeededCount: 2}]}");
   for (const size_t index : {0U, 1U, 4U}) EditStatus(t, kPods, pods[index], "phase: Succeeded");
+  t.Cite("01099f669e 3d0e2e817e bd14ff696d c2fdcda2a7 c8b138790c fd5519dc43");
   AwaitFields(t, kJobs, "task", "status: {succeeded: 3, active: 3, conditions: null}");
   EditStatus(t, kPods, pods[5], "phase: Succeeded");
   AwaitOutcome(t, "task", "Complete", "SuccessPolicy");
@@ -241,6 +253,7 @@ BEHAVIOUR("batch/job/ignored-failures-do-not-use-up-an-index") {
                     "completionMode: Indexed, backoffLimitPerIndex: 1, maxFailedIndexes: 1, "
                     "podFailurePolicy: {rules: [{action: Ignore, onExitCodes: {operator: In, values: [7]}}]}");
   std::string pod = pods[1];
+  t.Cite("8f1838a47e");
   for (const auto& [code, counts] : {std::pair(7, "0/1"), std::pair(1, "1/1"), std::pair(7, "1/2")}) {
     FailPod(t, pod, code);
     pod = AwaitActivePods(t, "batch.kubernetes.io/job-completion-index=1", 1)[0];
@@ -250,7 +263,9 @@ BEHAVIOUR("batch/job/ignored-failures-do-not-use-up-an-index") {
                counts, "counted/ignored failures in the annotations of the next pod");
   }
   FailPod(t, pod, 1);
+  t.Cite("2272a0cf70 8f1838a47e b3a56b7bc5");
   AwaitFields(t, kJobs, "task", "status: {failedIndexes: '1', failed: 2, active: 1, conditions: null}");
+  t.EndCitation();
   EditStatus(t, kPods, pods[0], "phase: Succeeded");
   AwaitOutcome(t, "task", "Failed", "FailedIndexes");
 }
@@ -265,6 +280,7 @@ BEHAVIOUR("batch/job/follows-edits-of-its-time-to-live") {
   CreateFinished(t, job("complete", "null"), "Complete", ended);
   CreateFinished(t, job("failed", "10800"), "Failed", ended);
   CreateFinished(t, job("kept", "10800"), "Complete", ended);
+  t.Cite("a7a6bf5064 d1fa989f54");
   for (const char* name : {"complete", "failed"}) {
     Edit(t, kJobs, name, "spec: {ttlSecondsAfterFinished: 3600}");
     t.EventuallyGone(kJobs, name);
@@ -283,13 +299,21 @@ BEHAVIOUR("batch/cronjob/lower-history-limits-delete-its-oldest-jobs") {
   CreateFinished(t, JobOf(t, cron, "good-a"), "Complete", last_success);
   CreateFinished(t, JobOf(t, cron, "good-b"), "Complete", Ago(t, 4h));
   CreateFinished(t, JobOf(t, cron, "good-c"), "Complete", Ago(t, 3h));
+  t.Cite("54256e5e3c");
   AwaitFields(t, kCronJobs, "own", "status: {lastSuccessfulTime: " + last_success + "}");
+  t.EndCitation();
   Edit(t, kCronJobs, "own", "spec: {successfulJobsHistoryLimit: 2}");
+  t.Cite("33fd181c59 5dda00ab66 74bba0573b");
   AwaitNames(t, kJobs, "cron", "bad-a bad-b foreign good-a good-c running");
+  t.EndCitation();
   Edit(t, kCronJobs, "own", "spec: {successfulJobsHistoryLimit: 0}");
+  t.Cite("039ad2bd39");
   AwaitNames(t, kJobs, "cron", "bad-a bad-b foreign running");
+  t.EndCitation();
   Edit(t, kCronJobs, "own", "spec: {failedJobsHistoryLimit: 1}");
+  t.Cite("239e982688 5dda00ab66 63b0bb0c70");
   AwaitNames(t, kJobs, "cron", "bad-a foreign running");
+  t.EndCitation();
   ExpectFields(t, t.MustGet(kCronJobs, "own"), "status: {lastSuccessfulTime: " + last_success + "}");
 }
 
@@ -318,8 +342,10 @@ BEHAVIOUR("batch/cronjob/starts-an-overdue-job-once-an-edit-allows-it") {
         "record two active Jobs");
     MakeOverdue(t, each.name);
   }
+  t.Cite("c2c9ea8013 d7c4269b80");
   t.Always(
       "no Job starts", [&] { return t.MustList(kJobs).size() == 2 * cases.size(); }, kBriefly);
+  t.EndCitation();
   const auto age = [](const Value& job) { return std::string(NameOf(job).starts_with("old-") ? "old" : "new"); };
   for (const Case& each : cases) {
     Edit(t, kCronJobs, each.name, "spec: {" + each.after + "}");
@@ -347,10 +373,15 @@ BEHAVIOUR("batch/cronjob/does-not-repeat-a-deleted-job") {
   MakeOverdue(t, "yearly");
   const Value before = AwaitFields(t, kCronJobs, "yearly", "status: {active: [{kind: Job}]}")["status"];
   const std::string job = before["active"][0]["name"].str();
+  t.Cite("0659249e49 71a837e168 88f39a2536");
   ExpectFields(t, t.MustGet(kJobs, job), "metadata: {labels: {cron: yearly}, annotations: {note: a}}");
+  t.Cite("71a837e168");
   AwaitActivePods(t, "app=yearly", 1);
+  t.EndCitation();
   t.MustDelete(kJobs, job, {.propagation = client::Propagation::kBackground});
+  t.Cite("b63ed15352");
   const Value after = AwaitFields(t, kCronJobs, "yearly", "status: {active: null, lastSuccessfulTime: null}")["status"];
+  t.EndCitation();
   t.ExpectEq(after["lastScheduleTime"], before["lastScheduleTime"], "lastScheduleTime");
   t.Always(
       "no Job starts", [&] { return t.MustList(kJobs).empty(); }, kBriefly);
@@ -359,7 +390,9 @@ BEHAVIOUR("batch/cronjob/does-not-repeat-a-deleted-job") {
 BEHAVIOUR("batch/job/may-be-placed-as-it-is-resumed") {
   t.MustCreate(kJobs, Merged(IdleWorkload(t, kJobs, "task", 1), "spec: {suspend: true}"));
   Edit(t, kJobs, "task", "spec: {suspend: false, template: {spec: {nodeSelector: {rack: a}}}}");
+  t.Cite("aab9e7ad6e");
   ExpectFields(t, t.MustGet(kPods, AwaitActivePods(t, "app=task", 1)[0]), "spec: {nodeSelector: {rack: a}}");
+  t.EndCitation();
   const Value move = Fields("spec: {template: {spec: {nodeSelector: {rack: b}}}}");
   t.ExpectInvalid(t.Patch(kJobs, "task", client::PatchType::kMerge, move), "spec.template", "field is immutable");
 }

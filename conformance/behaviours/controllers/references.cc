@@ -126,6 +126,7 @@ BEHAVIOUR("apps/statefulset/merges-claim-templates-with-other-volumes") {
   const Value pod = t.MustGet(kPods, AwaitActivePods(t, "app=db", 1)[0]);
   Value volumes;
   for (const Value& volume : pod["spec"]["volumes"].items()) volumes = volumes.With(volume["name"].AsString(), volume);
+  t.Cite("5b45f880b3 dd7b409f7c");
   ExpectFields(t, volumes,
                "data: {persistentVolumeClaim: {claimName: data-db-3}}, "
                "logs: {persistentVolumeClaim: {claimName: logs-db-3}}, scratch: {name: scratch}");
@@ -147,7 +148,9 @@ BEHAVIOUR("apps/statefulset/follows-edits-of-its-claim-retention-policy") {
   Edit(t, kStatefulSets, "db", "spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}}");
   // Kubernetes does not watch the claims. A change of a pod makes it read them again.
   ReportReady(t, pods[0]);
+  t.Cite("964d7a3d43");
   AwaitEach(t, kPersistentVolumeClaims, "app=db", owners, "data-db-0:db data-db-1:db logs-db-0:db logs-db-1:backup:db");
+  t.EndCitation();
   Edit(t, kStatefulSets, "db",
        "spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Delete}}");
   AwaitStatus(t, kStatefulSets, "db", "readyReplicas: 1");
@@ -221,6 +224,7 @@ BEHAVIOUR("storage/claim/is-protected-until-its-last-pod-is-gone") {
   t.EventuallyGone(kPersistentVolumeClaims, "unused");
   t.MustDelete(kPods, "first");
   t.MustDelete(kPods, "last", {.grace_period_seconds = 600});
+  t.Cite("880da7fe3a c4c33fe0ca");
   t.Always(
       "the terminating pod keeps both claims", [&] { return t.MustList(kPersistentVolumeClaims).size() == 2; },
       kBriefly);
@@ -234,11 +238,14 @@ BEHAVIOUR("storage/claim/of-each-ephemeral-volume-is-restored") {
   const Value volume = Value().With({"ephemeral", "volumeClaimTemplate"}, claim);
   const Value volumes = Arr({Fields("name: plain, emptyDir: {}"), volume.With("name", "a"), volume.With("name", "b")});
   t.MustCreate(kPods, UnscheduledPod("pod").With({"spec", "volumes"}, volumes));
+  t.Cite("5434736657 c7fc839c80 eadd9d2781");
   AwaitNames(t, kPersistentVolumeClaims, "use=a", "pod-a pod-b");
+  t.EndCitation();
   const std::string deleted = UidOf(t.MustGet(kPersistentVolumeClaims, "pod-b"));
   t.Once([&] { t.MustDelete(kPersistentVolumeClaims, "pod-b"); });
   const Value restored = t.EventuallyObject(kPersistentVolumeClaims, "pod-b", "the claim is created again",
                                             [&](const Value& now) { return UidOf(now) != deleted; });
+  t.Cite("5434736657 ");
   ExpectFields(t, restored, "metadata: {annotations: {note: b}, ownerReferences: [{name: pod, controller: true}]}");
 }
 
@@ -253,7 +260,9 @@ BEHAVIOUR("storage/claim/and-volume-regain-their-finalizers") {
       return std::ranges::count(now["metadata"]["finalizers"].items(), finalizer) == 1;
     });
   };
+  t.Cite("52f8b27c6d 8faae714e7 beea6666ff");
   expect_restored(kPersistentVolumeClaims, Claim("data", name + "-other", "1Gi"), "kubernetes.io/pvc-protection");
+  t.Cite("39db1d6921 8faae714e7 beea6666ff da038d6dd5");
   expect_restored(kPersistentVolumes, HostVolume(name, name, "1Gi"), "kubernetes.io/pv-protection");
 }
 
@@ -293,6 +302,7 @@ BEHAVIOUR("storage/claim/copied-without-its-volume-name-is-lost") {
   const Value claim = Claim("copy", t.UniqueName("class"), "1Gi");
   t.MustCreate(kPersistentVolumeClaims,
                claim.With({"metadata", "annotations", "pv.kubernetes.io/bind-completed"}, "yes"));
+  t.Cite("cf84c446e4");
   AwaitFields(t, kPersistentVolumeClaims, "copy", "status: {phase: Lost}");
 }
 

@@ -99,13 +99,16 @@ BEHAVIOUR("services/slices/follow-edits-of-the-selector") {
   const std::string other = OtherNamespace(t, {});
   t.Must(t.CreateAt({kServices, other, "", ""}, service), "create the same Service in the other namespace");
   t.MustCreate(kServices, service);
+  t.Cite("7f0470799d fcede105dc");
   AwaitBackends(t, "web", "a:80");
   Edit(t, kServices, "web", "spec: {selector: {track: green}}");
   AwaitBackends(t, "web", "b:80");
   Edit(t, kServices, "web", "spec: {selector: {track: ''}}");
   AwaitBackends(t, "web", "");
   Edit(t, kServices, "web", "spec: {selector: {track: null}}");
+  t.Cite("7f0470799d bdb516b7f9 fcede105dc");
   AwaitBackends(t, "web", "a:80 b:80");
+  t.EndCitation();
   t.Eventually("the Service in the other namespace has an empty EndpointSlice", [&] {
     return HasFields(t.Must(t.ListAt({kEndpointSlices, other, "", ""}, {}), "list the slices"),
                      "items: [{endpoints: null}]");
@@ -123,6 +126,7 @@ BEHAVIOUR("services/slices/follow-edits-of-the-ports") {
       {"{name: p, port: 80, targetPort: 81}, {name: q, port: 82, targetPort: admin}", "a:81 a:90"},
       {"{name: p, port: 80, targetPort: missing}, {name: q, port: 82, targetPort: admin}", "a:90"},
       {"{name: q, port: 82}", "a:82"}};
+  t.Cite("17068523c1 551a3bc63c 5c579f19b9 5d1d8e84fc 7d6fc66017 893a955cde cb8597ce65 da9ab6ef9b");
   for (const auto& [ports, expected] : steps) {
     Edit(t, kServices, "web", "spec: {ports: [" + ports + "]}");
     AwaitBackends(t, "web", expected);
@@ -132,7 +136,9 @@ BEHAVIOUR("services/slices/follow-edits-of-the-ports") {
 BEHAVIOUR("services/slices/follow-edits-of-the-service-labels") {
   CreateBackend(t, BareNode(t), UnscheduledPod("a", "app: web"), 1);
   t.MustCreate(kServices, Merged(Service("web", Fields("app: web")), "spec: {clusterIP: None}"));
+  t.Cite("eb5b3fa19f");
   AwaitBackends(t, "web", "a:80");
+  t.EndCitation();
   for (const std::string labels : {"crew: a, rank: b", "crew: c, rank: b", "crew: c, rank: null"}) {
     Edit(t, kServices, "web", "metadata: {labels: {" + labels + "}}");
     const std::string expected = "metadata: {labels: {service.kubernetes.io/headless: '', " + labels + "}}";
@@ -145,14 +151,18 @@ BEHAVIOUR("services/slices/treat-a-shared-pod-by-the-settings-of-each-service") 
   const std::string node = BareNode(t);
   for (const char* name : {"web", "other"}) t.MustCreate(kServices, Service(name, Fields("app: web")));
   CreateBackend(t, node, Merged(UnscheduledPod("a", "app: web"), "spec: {hostname: host, subdomain: web}"), 1);
+  t.Cite("2d95a0456c a16199f25f d74953c472");
   AwaitBackends(t, "web", "a@host:80");
+  t.EndCitation();
   AwaitBackends(t, "other", "a:80");
   EditStatus(t, kPods, "a", "conditions: [{type: Ready, status: 'False'}]");
   AwaitBackends(t, "web", "a@host:80(unready)");
+  t.Cite("cf5198b29a");
   Edit(t, kServices, "web", "spec: {publishNotReadyAddresses: true}");
   AwaitBackends(t, "web", "a@host:80");
   AwaitSliceFields(t, "endpoints: [{conditions: {serving: false}}]");
   AwaitBackends(t, "other", "a:80(unready)");
+  t.EndCitation();
   Edit(t, kServices, "web", "spec: {publishNotReadyAddresses: false}");
   AwaitBackends(t, "web", "a@host:80(unready)");
   ReportAddress(t, "a", 2);
@@ -167,6 +177,7 @@ BEHAVIOUR("services/slices/lose-hints-that-are-no-longer-wanted") {
       {"PreferSameNode", "{forZones: [{name: east}], forNodes: [{name: " + node + "}]}"},
       {"PreferSameZone", "{forZones: [{name: east}], forNodes: null}"},
       {"null", "null"}};
+  t.Cite("02bb36fca8 2133825edc 25be760e1a 73402a4345");
   for (const auto& [distribution, hints] : steps) {
     Edit(t, kServices, "web", "spec: {trafficDistribution: " + distribution + "}");
     AwaitSliceFields(t, "endpoints: [{zone: east, hints: " + hints + "}]");
@@ -211,10 +222,12 @@ BEHAVIOUR("services/slices/mirror-edits-of-every-subset") {
       {"{ports: [{port: 80}], addresses: " + a + "}, {ports: [{port: 81}], addresses: " + b + "}", "@a:80 @b:81"},
       {"{ports: [{port: 80}], notReadyAddresses: " + a + ", addresses: " + b + "}", "@a:80(unready) @b:80"},
       {"{ports: [{port: 80, appProtocol: http}], addresses: " + a + "}", "@a:80/http"}};
+  t.Cite("b0f77c2f46");
   for (const auto& [subsets, expected] : steps) {
     Edit(t, kEndpoints, "web", "subsets: [" + subsets + "]");
     AwaitSliceEntries(t, "web", expected);
   }
+  t.EndCitation();
   for (const char* fields : {"metadata: {labels: {crew: a}, annotations: {note: b}}",
                              "metadata: {labels: {crew: null}, annotations: {note: null}}"}) {
     Edit(t, kEndpoints, "web", fields);
@@ -236,12 +249,16 @@ BEHAVIOUR("pods/budget/follows-edits-of-selector-and-labels") {
     t.ExpectEq(ConditionOf(budget, "DisruptionAllowed")["status"], pods > 1 ? "True" : "False", "DisruptionAllowed");
   };
   t.MustCreate(kPodDisruptionBudgets, Merged(Named("budget"), "spec: {minAvailable: 1, selector: {}}"));
+  t.Cite("45e21423ae");
   await(3);
+  t.EndCitation();
   Edit(t, kPodDisruptionBudgets, "budget",
        "spec: {selector: {matchExpressions: [{key: app, operator: In, values: [a, b]}]}}");
+  t.Cite("32b0a14e4d");
   await(2);
   Edit(t, kPods, "c", "metadata: {labels: {app: a}}");
   await(3);
+  t.EndCitation();
   t.MustDelete(kPods, "b");
   await(2);
   t.MustDelete(kPods, "c");
@@ -276,9 +293,11 @@ BEHAVIOUR("pods/budget/adds-up-the-scale-of-each-workload-once") {
   Restart(t, kDeployments, "deployments");
   AwaitStatus(t, kDeployments, "deployments", "replicas: 3");
   t.MustCreate(kPodDisruptionBudgets, Merged(Named("budget"), "spec: {maxUnavailable: 3, selector: {}}"));
+  t.Cite("d39fb50510");
   AwaitStatus(t, kPodDisruptionBudgets, "budget", "expectedPods: 8, desiredHealthy: 5, disruptionsAllowed: 3");
   Edit(t, kStatefulSets, "statefulsets", "spec: {replicas: 3}");
   AwaitStatus(t, kPodDisruptionBudgets, "budget", "expectedPods: 9, desiredHealthy: 6, disruptionsAllowed: 2");
+  t.EndCitation();
   Edit(t, kPodDisruptionBudgets, "budget", "spec: {maxUnavailable: 20}");
   AwaitStatus(t, kPodDisruptionBudgets, "budget", "desiredHealthy: 0, disruptionsAllowed: 8");
   Edit(t, kPodDisruptionBudgets, "budget", "spec: {maxUnavailable: null, minAvailable: 20}");
@@ -319,6 +338,7 @@ BEHAVIOUR("pods/eviction/the-least-tolerated-of-several-taints-decides") {
   place("only-b", node, tolerate("b", "null"));
   place("short-a", node, tolerate("a", "0") + ", " + tolerate("b", "3600"));
   place("short-b", node, tolerate("a", "3600") + ", " + tolerate("b", "-1"));
+  t.Cite("0aaf4df71a");
   AwaitNames(t, kPods, "app=web", "both elsewhere wildcard");
 }
 

@@ -81,11 +81,14 @@ BEHAVIOUR("apps/workload/pods-get-the-metadata-of-the-template") {
     const Value pod = t.MustGet(kPods, AwaitActivePods(t, "app=" + kind.plural, 1)[0]);
     t.MustPatch(kPods, NameOf(pod), client::PatchType::kStrategic,
                 Fields("metadata: {$deleteFromPrimitiveList/finalizers: [kubeproof.test/hold]}"));
+    t.Cite("098948d87b 36b6564ec5 489a4d4b17 815b8790f5 aab9e7ad6e c1489f99ee d7062c000c e054ccc06c");
     ExpectFields(t, pod,
                  "metadata: {labels: {rank: b, own: null}, annotations: {note: c, own: null}, "
                  "ownerReferences: [{controller: true, blockOwnerDeletion: true}]}");
+    t.Cite("489a4d4b17 815b8790f5 aab9e7ad6e d7062c000c e054ccc06c");
     t.Expect(std::ranges::count(pod["metadata"]["finalizers"].items(), Value("kubeproof.test/hold")) == 1,
              NameOf(pod) + " has the finalizer of the template");
+    t.EndCitation();
   }
 }
 
@@ -99,12 +102,14 @@ BEHAVIOUR("apps/workload/adopts-no-pod-that-only-looks-like-its-own") {
     t.MustCreate(kPods, WithOwners(pod("-1"), Arr({owner})));
     t.MustCreate(kPods, Merged(pod("-2"), "metadata: {labels: {app: other}}"));
     t.MustCreate(kind, IdleWorkload(t, kind, name, 1));
+    t.Cite("698fddbb85");
     AwaitActivePods(t, "!bystander,app=" + name, 1);
     AwaitStatus(t, kind, name, kind == kDaemonSets ? "currentNumberScheduled: 1" : "replicas: 1");
     ExpectFields(t, t.Must(t.GetAt({kPods, other, name + "-0", ""}), "get the pod of the other namespace"),
                  "metadata: {ownerReferences: null}");
     ExpectFields(t, t.MustGet(kPods, name + "-1"), "metadata: {ownerReferences: [{name: owner}]}");
     ExpectFields(t, t.MustGet(kPods, name + "-2"), "metadata: {ownerReferences: null}");
+    t.EndCitation();
   }
 }
 
@@ -148,6 +153,7 @@ BEHAVIOUR("apps/workload/availability-can-be-lost-again") {
     const Words pods = StartWorkload(t, kind, kind.plural, 2);
     ReportReady(t, pods[0], 1h);
     ReportReady(t, pods[1], 3h);
+    t.Cite("6ac34ac016 bdc9abc07c d26e4d2f1a f90ec4e52b");
     await("2", "2");
     Edit(t, kind, kind.plural, "spec: {minReadySeconds: 7200}");
     await("2", "1");
@@ -155,6 +161,7 @@ BEHAVIOUR("apps/workload/availability-can-be-lost-again") {
     await("1", "0");
     Edit(t, kind, kind.plural, "spec: {minReadySeconds: 60}");
     await("1", "1");
+    t.EndCitation();
   }
 }
 
@@ -166,18 +173,24 @@ BEHAVIOUR("apps/workload/a-lower-history-limit-spares-revisions-in-use") {
     // The first status of a StatefulSet determines its currentRevision, which is kept as well.
     AwaitStatus(t, kind, name, "");
     std::string all = "1";
+    t.Cite("531a851c35");
     for (const std::string revision : {"2", "3", "4", "5"}) {
       Restart(t, kind, name, revision);
       all += " " + revision;
       AwaitEach(t, kControllerRevisions, "app=" + name, number, all);
       AwaitStatus(t, kind, name, "");
     }
+    t.EndCitation();
     Edit(t, kind, name, "spec: {revisionHistoryLimit: 2}");
     AwaitStatus(t, kind, name, "");
+    t.Cite("24ea43c4b9 5dbd0ed1dd 6fdc9c1193");
     // Only a DaemonSet counts the old revisions that are in use towards the limit.
     AwaitEach(t, kControllerRevisions, "app=" + name, number, kind == kDaemonSets ? "1 4 5" : "1 3 4 5");
+    t.EndCitation();
     Edit(t, kind, name, "spec: {revisionHistoryLimit: 0}");
+    t.Cite("44940843cb 5dbd0ed1dd fea01b5d84");
     AwaitEach(t, kControllerRevisions, "app=" + name, number, "1 5");
+    t.EndCitation();
   }
 }
 
@@ -207,6 +220,7 @@ BEHAVIOUR("apps/replicaset/counts-fully-labeled-pods-after-edits") {
   for (const auto& kind : {kReplicaSets, kReplicationControllers}) {
     const Words pods = StartWorkload(t, kind, kind.plural, 3);
     Edit(t, kind, kind.plural, "spec: {template: {metadata: {labels: {rank: a}}}}");
+    t.Cite("99eac6e30b");
     AwaitStatus(t, kind, kind.plural, "replicas: 3, fullyLabeledReplicas: 0");
     Edit(t, kPods, pods[0], "metadata: {labels: {rank: b}}");
     Edit(t, kPods, pods[1], "metadata: {labels: {rank: a, extra: c}}");
@@ -214,6 +228,7 @@ BEHAVIOUR("apps/replicaset/counts-fully-labeled-pods-after-edits") {
     AwaitStatus(t, kind, kind.plural, "readyReplicas: 1, fullyLabeledReplicas: 1");
     Edit(t, kind, kind.plural, "spec: {template: {metadata: {labels: {rank: null}}}}");
     AwaitStatus(t, kind, kind.plural, "fullyLabeledReplicas: 3");
+    t.EndCitation();
   }
 }
 
@@ -238,7 +253,9 @@ BEHAVIOUR("apps/deployment/orders-its-history-by-revision-after-rollbacks") {
   RollThrough(t, {"a", "b", "a", "c", "a", "d"});
   AwaitSets(t, "1:0 3:0 5:0 6:0 7:0");
   Edit(t, kDeployments, "web", "spec: {revisionHistoryLimit: 2}");
+  t.Cite("dc9a55bff7");
   AwaitSets(t, "5:0 6:0 7:0");
+  t.EndCitation();
   const Value deployment = Edit(t, kDeployments, "web", "spec: {revisionHistoryLimit: 1, paused: true}");
   AwaitSets(t, "6:0 7:0");
   ExpectFields(t, SetsOf(t, deployment).at(0),
@@ -250,13 +267,20 @@ BEHAVIOUR("apps/deployment/follows-strategy-edits-during-a-rollout") {
   ReportAllReady(t);
   AwaitRollout(t, "web");
   Restart(t, kDeployments, "web");
+  t.Cite("276dd4b7b4 37e8ae3d4e");
   AwaitSets(t, "1:4 2:1");
   AwaitStatus(t, kDeployments, "web", "replicas: 5, updatedReplicas: 1, readyReplicas: 4, unavailableReplicas: 1");
+  t.EndCitation();
   Edit(t, kDeployments, "web", "spec: {strategy: {rollingUpdate: {maxSurge: 2}}}");
+  t.Cite("97f0f3c66a");
   AwaitSets(t, "1:4 2:2");
+  t.EndCitation();
   Edit(t, kDeployments, "web", "spec: {strategy: {rollingUpdate: {maxUnavailable: 1}}}");
+  t.Cite("f68b310870");
   AwaitSets(t, "1:3 2:3");
+  t.Cite("bf8e720b3d");
   Value now = AwaitStatus(t, kDeployments, "web", "replicas: 6, availableReplicas: 3, unavailableReplicas: 3");
+  t.EndCitation();
   t.Expect(HasCondition(now, "Available", "True"), "three available pods are enough");
   Edit(t, kDeployments, "web", "spec: {strategy: {type: Recreate, rollingUpdate: null}}");
   AwaitSets(t, "1:0 2:4");
@@ -267,9 +291,11 @@ BEHAVIOUR("apps/deployment/follows-strategy-edits-during-a-rollout") {
 BEHAVIOUR("apps/deployment/reports-a-refused-replicaset") {
   LimitUse(t, "none", Fields("count/replicasets.apps: '0'"));
   t.MustCreate(kDeployments, IdleWorkload(t, kDeployments, "web", 0));
+  t.Cite("dd33d484ac");
   t.EventuallyObject(kDeployments, "web", "it reports the refusal", [](const Value& now) {
     return HasFields(ConditionOf(now, "Progressing"), "status: 'False', reason: ReplicaSetCreateError");
   });
+  t.EndCitation();
   t.MustDelete(client::kResourceQuotas, "none");
   int edits = 0;
   t.Eventually("it has a ReplicaSet", [&] {
@@ -314,6 +340,7 @@ BEHAVIOUR("apps/deployment/avoids-a-hash-collision") {
   AwaitSets(t, "1:0");
   t.Step("change the template of the ReplicaSet, whose name the Deployment still needs");
   Restart(t, kReplicaSets, NameOf(t.MustList(kReplicaSets).at(0)));
+  t.Cite("11d824d9a0 628b1cb53d");
   AwaitSets(t, "1:0 2:0");
   Edit(t, kDeployments, "web", "spec: {replicas: 1}");
   AwaitStatus(t, kDeployments, "web", "collisionCount: 1, updatedReplicas: 1");
@@ -329,6 +356,7 @@ BEHAVIOUR("apps/statefulset/follows-edits-of-its-first-ordinal") {
   AwaitNames(t, kPods, "app=web", "web-10 web-9");
   t.ExpectEq(UidOf(t.MustGet(kPods, "web-9")), kept, "uid of the pod that was always in range");
   Edit(t, kStatefulSets, "web", "spec: {ordinals: null}");
+  t.Cite("177cc8039e 7f55dd37e0 d3201a0dfa");
   AwaitNames(t, kPods, "app=web", "web-0 web-1");
 }
 
@@ -347,10 +375,13 @@ BEHAVIOUR("apps/statefulset/follows-its-partition-down-and-up") {
   partition("5");
   const Value first = await("web-0:old web-1:old", "updatedReplicas: 2")["currentRevision"];
   Restart(t, kStatefulSets, "web");
+  t.Cite("389849c4ee f79fb140d3");
   await("web-0:old web-1:old", "currentReplicas: 2, updatedReplicas: 0");
   partition("1");
+  t.Cite("389849c4ee 6d337dbf85 f79fb140d3");
   t.ExpectEq(await("web-0:old web-1:new", "currentReplicas: 1, updatedReplicas: 1")["currentRevision"], first,
              "currentRevision during the rollout");
+  t.Cite("389849c4ee f79fb140d3");
   partition("2");
   t.Once([&] { t.MustDelete(kPods, "web-1"); });
   await("web-0:old web-1:old", "currentReplicas: 2, updatedReplicas: 0");
@@ -358,6 +389,7 @@ BEHAVIOUR("apps/statefulset/follows-its-partition-down-and-up") {
   await("web-0:old web-1:new", "updatedReplicas: 1");
   partition("0");
   const Value last = await("web-0:new web-1:new", "currentReplicas: 2, updatedReplicas: 2");
+  t.EndCitation();
   t.ExpectEq(last["currentRevision"], last["updateRevision"], "currentRevision after the rollout");
 }
 
@@ -386,9 +418,11 @@ BEHAVIOUR("apps/daemonset/follows-taints-that-come-and-go") {
   };
   AddTaint(t, node, Fields("key: soft, effect: PreferNoSchedule"));
   taint_and_add_node("NoSchedule");
+  t.Cite("3a87852c91 75f054e5c9 efece0970c");
   AwaitStatus(t, kDaemonSets, "web", "desiredNumberScheduled: 1, currentNumberScheduled: 1, numberMisscheduled: 1");
   RemoveTaint(t, node, "hard");
   AwaitStatus(t, kDaemonSets, "web", "desiredNumberScheduled: 2, currentNumberScheduled: 2, numberMisscheduled: 0");
+  t.EndCitation();
   t.Expect(!IsGoing(t, pod), "the first pod has stayed");
   taint_and_add_node("NoExecute");
   t.EventuallyGone(kPods, pod);
@@ -405,13 +439,18 @@ BEHAVIOUR("apps/daemonset/follows-edits-of-its-node-affinity") {
     return terms[0]["matchFields"][0]["values"][0].str();
   };
   Edit(t, kNodes, NameOf(nodes.at(0)), "metadata: {labels: {disk: fast}}");
+  t.Cite("218bae0608");
   for (const std::string test : {"In", "NotIn"}) {
     Edit(t, kDaemonSets, "web",
          "spec: {template: {spec: {affinity: {nodeAffinity: {" + required +
              ": {nodeSelectorTerms: [{matchExpressions: [{key: disk, values: [fast], operator: " + test + "}]}]}}}}}}");
+    t.Cite("218bae0608 e352365e68");
     AwaitEach(t, kPods, "app=web", target, NameOf(nodes.at(test == "In" ? 0 : 1)));
+    t.Cite("218bae0608");
   }
+  t.EndCitation();
   Edit(t, kNodes, NameOf(nodes[0]), "metadata: {labels: {disk: slow}}");
+  t.Cite("36accfe10c");
   AwaitStatus(t, kDaemonSets, "web", "currentNumberScheduled: 2");
 }
 
@@ -430,9 +469,12 @@ BEHAVIOUR("apps/daemonset/rounds-max-unavailable-up") {
   ReportAllReady(t);
   AwaitStatus(t, kDaemonSets, "web", "numberAvailable: 3");
   Restart(t, kDaemonSets, "web");
+  t.Cite("07065e4481 72c3a76833 8f3351241b 963947ec8e c72728707a ef2e39015e");
   AwaitStalledRollout(t, "new new old");
   AwaitStatus(t, kDaemonSets, "web", "updatedNumberScheduled: 2, numberAvailable: 1, numberUnavailable: 2");
+  t.EndCitation();
   Edit(t, kDaemonSets, "web", "spec: {updateStrategy: {rollingUpdate: {maxUnavailable: 3}}}");
+  t.Cite("07065e4481 963947ec8e");
   AwaitStatus(t, kDaemonSets, "web", "updatedNumberScheduled: 3");
 }
 
@@ -443,9 +485,12 @@ BEHAVIOUR("apps/daemonset/a-surge-waits-for-available-pods") {
   for (const std::string& pod : old) ReportReady(t, pod, 3h);
   AwaitStatus(t, kDaemonSets, "web", "numberAvailable: 3");
   Restart(t, kDaemonSets, "web");
+  t.Cite("22a0b15a66 22d584d76f 67b892bec9 b905585551");
   AwaitStalledRollout(t, "new new old old old");
+  t.EndCitation();
   t.Step("the new pods become ready, but not yet available");
   ReportAllReady(t);
+  t.Cite("a7689d5bec");
   AwaitStalledRollout(t, "new new old old old");
   Edit(t, kDaemonSets, "web", "spec: {minReadySeconds: 60}");
   AwaitStalledRollout(t, "new new new old");
@@ -467,7 +512,9 @@ BEHAVIOUR("apps/daemonset/deletes-the-unscheduled-pod-of-a-deleted-node") {
   t.MustDelete(kNodes, NameOf(t.MustList(kNodes, {.label_selector = "test=" + t.ns()}).at(0)));
   // In Kubernetes, the deletion of a node causes no sync, but a new node does.
   BareNode(t, {.labels = Obj({{"test", t.ns()}})});
+  t.Cite("fc05d1eb2e");
   t.EventuallyGone(kPods, pod);
+  t.EndCitation();
   AwaitActivePods(t, "app=web", 1);
   AwaitStatus(t, kDaemonSets, "web", "desiredNumberScheduled: 1, currentNumberScheduled: 1, numberMisscheduled: 0");
 }

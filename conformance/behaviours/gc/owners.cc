@@ -47,10 +47,13 @@ BEHAVIOUR("gc/delete/background-takes-dependents") {
   Value middle = t.MustCreate(kConfigMaps, WithOwners(ConfigMap("middle"), Arr({OwnedBy(owner)})));
   Dependent(t, "leaf", Arr({OwnedBy(middle)}));
   Dependent(t, "free", Arr({}));
+  t.Cite("6f975f5627");
   t.MustDelete(kConfigMaps, "owner", {.propagation = Propagation::kBackground});
   t.ExpectError(t.Get(kConfigMaps, "owner"), 404, "NotFound");
+  t.Cite("6f975f5627 b60fea95cf");
   t.EventuallyGone(kConfigMaps, "middle");
   t.EventuallyGone(kSecrets, "leaf");
+  t.EndCitation();
   t.Expect(t.Get(kSecrets, "free").ok(), "objects without an owner stay");
 }
 
@@ -69,6 +72,7 @@ BEHAVIOUR("gc/delete/foreground-waits-for-dependents") {
   AwaitCollector(t, kSecrets);
   Value answer = t.Must(t.Delete(kConfigMaps, "owner", {.propagation = Propagation::kForeground}), "delete");
   t.ExpectEq(answer.At({"metadata", "finalizers"}), Arr({"foregroundDeletion"}), "finalizers in the answer");
+  t.Cite("17441594a3 1aeabd780b 533623ab4d 6f975f5627");
   t.EventuallyObject(kSecrets, "leaf", "the dependent is being deleted", IsTerminating);
   t.Always(
       "the owner waits", [&] { return t.Get(kConfigMaps, "owner").ok(); }, 2s);
@@ -82,9 +86,11 @@ BEHAVIOUR("gc/delete/foreground-waits-for-blocking-dependents-only") {
   Value owner = Owner(t, "owner");
   Value held = Named("leaf").With({"metadata", "finalizers"}, Arr({"kubeproof.test/hold"}));
   t.MustCreate(kSecrets, WithOwners(held, Arr({OwnedBy(owner)})));
+  t.Cite("17441594a3");
   t.MustDelete(kConfigMaps, "owner", {.propagation = Propagation::kForeground});
   t.EventuallyGone(kConfigMaps, "owner");
   t.EventuallyObject(kSecrets, "leaf", "the dependent is being deleted", IsTerminating);
+  t.EndCitation();
   RemoveFinalizers(t, kSecrets, "leaf");
 }
 
@@ -101,6 +107,7 @@ BEHAVIOUR("gc/delete/orphan-leaves-dependents") {
   Value owner = Owner(t, "owner");
   Value leaf = Dependent(t, "leaf", Arr({OwnedBy(owner)}));
   AwaitCollector(t, kSecrets);
+  t.Cite("6f975f5627");
   t.MustDelete(kConfigMaps, "owner", {.propagation = Propagation::kOrphan});
   t.EventuallyGone(kConfigMaps, "owner");
   Value now = t.MustGet(kSecrets, "leaf");
@@ -146,6 +153,7 @@ BEHAVIOUR("gc/owner/another-uid-is-another-owner") {
   Value wrong = OwnedBy(owner).With("uid", "11111111-2222-3333-4444-555555555555");
   Dependent(t, "stray", Arr({wrong}));
   Dependent(t, "leaf", Arr({OwnedBy(owner)}));
+  t.Cite("2143d7f0e2 60044939f4");
   t.EventuallyGone(kSecrets, "stray");
   ExpectStays(t, "leaf");
 }
@@ -154,7 +162,9 @@ BEHAVIOUR("gc/owner/counts-in-its-own-namespace-only") {
   std::string other = NameOf(t.MustCreate(client::kNamespaces, Named(t.UniqueName("kp-other"))));
   Value owner = t.Must(t.CreateAt({kConfigMaps, other, "", ""}, ConfigMap("owner")), "create elsewhere");
   Dependent(t, "leaf", Arr({OwnedBy(owner)}));
+  t.Cite("2143d7f0e2");
   t.EventuallyGone(kSecrets, "leaf");
+  t.EndCitation();
   t.Expect(t.GetAt({kConfigMaps, other, "owner", ""}).ok(), "the owner in the other namespace lives");
 }
 

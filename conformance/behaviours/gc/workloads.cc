@@ -98,9 +98,11 @@ BEHAVIOUR("gc/workload/orphan-leaves-its-pods") {
 BEHAVIOUR("gc/workload/older-kinds-leave-their-pods-by-default") {
   t.Step("a ReplicationController");
   StartWorkload(t, kWithPods[0], "w");
+  t.Cite("27fe231f10");
   MustSend(t, "DELETE", PathTo(t, client::kReplicationControllers, "w"), 200);
   ExpectOrphans(t, client::kReplicationControllers, "w");
   ExpectNoController(t, ActivePods(t, "of=w"));
+  t.EndCitation();
   t.Step("a Job");
   const Value pods = IdleTemplate(Obj({{"of", "job"}})).With({"spec", "restartPolicy"}, "Never");
   t.MustCreate(client::kJobs, Obj({{"apiVersion", "batch/v1"},
@@ -110,6 +112,7 @@ BEHAVIOUR("gc/workload/older-kinds-leave-their-pods-by-default") {
   t.Eventually("it has two pods", [&] { return ActivePods(t, "of=job").size() == 2; });
   AwaitCollector(t, kPods);
   MustSend(t, "DELETE", PathTo(t, client::kJobs, "job"), 200);
+  t.Cite("cc19e5c1b3");
   ExpectOrphans(t, client::kJobs, "job");
   ExpectNoController(t, ActivePods(t, "of=job"));
 }

@@ -115,6 +115,7 @@ BEHAVIOUR("manifests/roadmap/mistakes-are-named-and-nothing-is-stored") {
 
 BEHAVIOUR("manifests/roadmap/pod-security-policies-name-their-successor") {
   const client::Resource policies{"policy", "v1beta1", "podsecuritypolicies", false};
+  t.Cite("926ace0f0b");
   t.ExpectError(t.Create(policies, Named(t.UniqueName("policy"))), 404, "NotFound",
                 "pod-security.kubernetes.io/enforce");
 }

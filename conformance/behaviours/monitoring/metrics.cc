@@ -75,6 +75,7 @@ const Identity kOfMonitoringGroup{.user = "watcher", .groups = {"system:monitori
 
 BEHAVIOUR("monitoring/apiserver/counts-requests-by-verb-and-code") {
   t.MustCreate(client::kLimitRanges, Named("a"));
+  t.Cite("0f1198c291 5aa9542a6a 7bbad6e4fc fd0ae10945");
   t.Once([&] {
     const std::string before = MustSend(t, "GET", "/metrics", 200, {.accept = "*/*"}).text;
     t.ExpectError(t.Create(client::kLimitRanges, Named("a")), 409, "AlreadyExists");
@@ -93,6 +94,7 @@ BEHAVIOUR("monitoring/apiserver/counts-requests-by-verb-and-code") {
 }
 
 BEHAVIOUR("monitoring/scheduler/counts-attempts-and-waiting-pods") {
+  t.Cite("7bbad6e4fc 8a213280eb fc6af2b7cf fd0ae10945");
   t.Once([&] {
     AwaitSum(t, "scheduler-0", "leader_election_master_status", {R"(name="kube-scheduler")"}, 1);
     t.MustCreate(kPods, Pod("fits"));
@@ -114,6 +116,7 @@ BEHAVIOUR("monitoring/scheduler/counts-attempts-and-waiting-pods") {
 BEHAVIOUR("monitoring/controllers/report-their-queues") {
   const std::string manager = "controller-manager-0";
   const Words queue = {R"(name="replicaset")"};
+  t.Cite("7634e59d35 7bbad6e4fc fd0ae10945");
   t.Once([&] {
     AwaitSum(t, manager, "leader_election_master_status", {R"(name="kube-controller-manager")"}, 1);
     AwaitSum(t, manager, "workqueue_adds_total", queue, 0);
@@ -155,17 +158,22 @@ BEHAVIOUR("monitoring/access/the-api-server-says-who-may-scrape") {
     AwaitStatus(t, process, {.user = "jane"}, 403, "another certificate");
     AwaitStatus(t, process, {.anonymous = true}, 403, "a request without credentials");
     AwaitStatus(t, process, {.bearer_token = "invented"}, 401, "an unknown token");
+    t.Cite("789e1bd4ac");
     AwaitStatus(t, process, account, 403, "an account without permission");
+    t.EndCitation();
     t.Eventually("probes need no credentials",
                  [&] { return Scrape(t, process, {.anonymous = true}, "/healthz").status == 200; });
   }
   GrantAccount(t, Obj({{"verbs", Arr({"get"})}, {"nonResourceURLs", Arr({"/metrics"})}}));
+  t.Cite("7635fc8902 789e1bd4ac");
   for (const std::string& process : processes) AwaitStatus(t, process, account, 200, "the account with permission");
 }
 
 BEHAVIOUR("monitoring/access/kubelets-need-permission-for-their-node") {
   const Identity account = NewAccount(t);
+  t.Cite("0d56834056");
   AwaitStatus(t, "kubelet-node-1", kOfMonitoringGroup, 200, "a certificate of the group system:monitoring");
+  t.EndCitation();
   AwaitStatus(t, "kubelet-node-1", {.anonymous = true}, 401, "a request without credentials");
   AwaitStatus(t, "kubelet-node-1", account, 403, "an account without permission");
   GrantAccount(t, Rule({"get"}, {""}, {"nodes/metrics"}).With("resourceNames", Arr({"node-1"})));

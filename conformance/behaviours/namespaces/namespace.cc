@@ -48,7 +48,9 @@ void ExpectGone(Context& t, const std::string& ns) { t.EventuallyGone(kNamespace
 }  // namespace
 
 BEHAVIOUR("namespaces/content/default-account-is-made-and-remade") {
+  t.Cite("0a1336daa0 73fffec1ea cf1fb1c961 e76ea5297d f6ebecc91a");
   Value account = t.EventuallyObject(kServiceAccounts, "default", "it exists", [](const Value&) { return true; });
+  t.Cite("0a1336daa0 ba9239f34b");
   t.MustDelete(kServiceAccounts, "default");
   t.EventuallyObject(kServiceAccounts, "default", "it exists again",
                      [&](const Value& again) { return UidOf(again) != UidOf(account); });
@@ -70,10 +72,14 @@ BEHAVIOUR("namespaces/content/root-certificate-is-published-and-restored") {
 BEHAVIOUR("namespaces/meta/name-label-always-holds-the-name") {
   constexpr std::string_view kLabel = "kubernetes.io/metadata.name";
   std::string ns = NewNamespace(t);
+  t.Cite("145f7342fc 3431b4e537 9ec7eef61f bf8b35b974 d25f326577");
   t.ExpectEq(t.MustGet(kNamespaces, ns).At({"metadata", "labels", kLabel}), ns, "the label");
+  t.Cite("3431b4e537 9ec7eef61f bf8b35b974");
   Value other = Obj({{"metadata", Obj({{"labels", Obj({{kLabel, "other"}, {"k", "v"}})}})}});
+  t.Cite("3431b4e537 9ec7eef61f bf8b35b974 c3ff341b6e");
   Value changed = t.MustPatch(kNamespaces, ns, PatchType::kMerge, other);
   t.ExpectEq(changed.At({"metadata", "labels", kLabel}), ns, "the label after a change");
+  t.Cite("3431b4e537 9ec7eef61f bf8b35b974");
   t.ExpectEq(changed.At({"metadata", "labels", "k"}), "v", "another label");
   Value none = Obj({{"metadata", Obj({{"labels", Obj({{kLabel, nullptr}})}})}});
   t.ExpectEq(t.MustPatch(kNamespaces, ns, PatchType::kMerge, none).At({"metadata", "labels", kLabel}), ns,
@@ -83,7 +89,9 @@ BEHAVIOUR("namespaces/meta/name-label-always-holds-the-name") {
 BEHAVIOUR("namespaces/meta/starts-active-with-its-finalizer") {
   std::string ns = NewNamespace(t);
   Value object = t.MustGet(kNamespaces, ns);
+  t.Cite("22f8912c30 e44c0217c1 f905139384");
   t.ExpectEq(object["status"]["phase"], "Active", "the phase");
+  t.EndCitation();
   const Value& finalizers = object["spec"]["finalizers"];
   const auto is_its = [](const Value& finalizer) { return finalizer == Value("kubernetes"); };
   t.Expect(std::ranges::any_of(finalizers.items(), is_its),
@@ -94,9 +102,11 @@ BEHAVIOUR("namespaces/meta/starts-active-with-its-finalizer") {
 }
 
 BEHAVIOUR("namespaces/initial/exist-and-stay") {
+  t.Cite("34d649097a 52b2585c1a 60077a0768 e5818c04f1");
   for (const char* name : {"default", "kube-system", "kube-public", "kube-node-lease"}) {
     t.ExpectEq(t.MustGet(kNamespaces, name)["status"]["phase"], "Active", name);
   }
+  t.Cite("2c02fe8880");
   for (const char* name : {"default", "kube-system", "kube-public"}) {
     std::string path = client::PathOf({kNamespaces, "", name, ""});
     // A dry run, so that a server that is wrong here is not harmed by the question.
@@ -118,6 +128,7 @@ BEHAVIOUR("namespaces/delete/empties-it-and-it-goes") {
     t.ExpectEq(answer["status"]["phase"], "Terminating", "the phase in the answer");
     t.Expect(IsTerminating(answer), "the answer has a deletionTimestamp");
   }
+  t.Cite("05d4649ca0 5432000d7c b8bab24d95");
   ExpectGone(t, ns);
   t.Step("a namespace of the same name starts empty");
   t.MustCreate(kNamespaces, Named(ns));
@@ -143,19 +154,25 @@ BEHAVIOUR("namespaces/finalize/changes-what-must-be-done-first") {
   ExpectCause(t, api::ApiStatus::FromValue(refused.body), "spec.finalizers[1]");
   try {
     const Value finalized = finalize("kubeproof.test/hold", 200).body;
+    t.Cite("a56271690f");
     t.ExpectEq(finalized["spec"]["finalizers"], Arr({"kubernetes", "kubeproof.test/hold"}), "spec.finalizers");
+    t.EndCitation();
     t.ExpectEq(finalized["metadata"]["labels"]["kubeproof.test/finalized"], "yes",
                "a label that was changed with them");
+    t.Cite("64295f7dad a56271690f");
     t.MustDelete(kNamespaces, ns);
     t.EventuallyObject(kNamespaces, ns, "the other finalizer alone is left",
                        [](const Value& now) { return now["spec"]["finalizers"] == Arr({"kubeproof.test/hold"}); });
+    t.Cite("64295f7dad");
     const Value free = t.MustGet(kNamespaces, ns).Without("spec");
     MustSend(t, "PUT", client::PathOf({kNamespaces, "", ns, "finalize"}), 200,
              {.content_type = "application/json", .body = api::ToJson(free)});
+    t.EndCitation();
   } catch (const TestEnd&) {
     GiveFinalizersBack(t, ns);
     throw;
   }
+  t.Cite("64295f7dad");
   ExpectGone(t, ns);
 }
 
@@ -172,9 +189,11 @@ BEHAVIOUR("namespaces/delete/foreign-finalizer-holds-it") {
   std::string_view message = ConditionOf(object, "NamespaceFinalizersRemaining")["message"].AsString();
   t.Expect(message.find("kubeproof.test/hold") != std::string_view::npos,
            "the condition names the finalizer: " + std::string(message));
+  t.Cite("76d88a4f32 e38f3c0a41 e44c0217c1 f6b8d21315");
   t.ExpectEq(object["status"]["phase"], "Terminating", "the phase");
   t.Always(
       "it stays while the object has a finalizer", [&] { return t.Get(kNamespaces, ns).ok(); }, 1s);
+  t.EndCitation();
   Release(t, ns);
   ExpectGone(t, ns);
 }
@@ -183,6 +202,7 @@ BEHAVIOUR("namespaces/delete/takes-nothing-new") {
   std::string ns = NewNamespace(t);
   Made(t, {kConfigMaps, ns, "", ""}, HeldMap());
   t.MustDelete(kNamespaces, ns);
+  t.Cite("c114097e4b f6b8d21315");
   api::ApiStatus status = t.MustFail(t.CreateAt({kConfigMaps, ns, "", ""}, ConfigMap("late")), 403, "Forbidden",
                                      "because it is being terminated");
   t.Expect(status.HasCause("NamespaceTerminating"), "the cause NamespaceTerminating: " + status.ToString());
@@ -190,6 +210,7 @@ BEHAVIOUR("namespaces/delete/takes-nothing-new") {
   MustSend(t, "PUT", client::PathOf({client::kLeases, ns, "late", ""}), 403,
            {.content_type = "application/json",
             .body = R"({"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"late"}})"});
+  t.EndCitation();
   t.Step("existing objects can still be changed");
   MustSend(t, "PATCH", client::PathOf({kConfigMaps, ns, "held", ""}), 200,
            {.content_type = "application/merge-patch+json", .body = R"({"data":{"k":"v"}})"});

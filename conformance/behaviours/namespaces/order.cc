@@ -25,10 +25,12 @@ BEHAVIOUR("namespaces/delete/takes-pods-first") {
   });
   t.Must(t.CreateAt({kConfigMaps, ns, "", ""}, ConfigMap("used")), "create a ConfigMap");
   t.MustDelete(kNamespaces, ns);
+  t.Cite("05d4649ca0");
   t.Eventually("the pod is being deleted", [&] {
     const Context::ApiResult now = t.GetAt({kPods, ns, "held", ""});
     return now.ok() && IsTerminating(*now);
   });
+  t.EndCitation();
   t.Always(
       "the ConfigMap stays as long as the pod",
       [&] {

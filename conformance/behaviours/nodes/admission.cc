@@ -26,6 +26,7 @@ BEHAVIOUR("nodes/admission/refuses-what-is-for-other-nodes") {
   ExpectRefusal(t, "selects", "NodeAffinity");
   const Value foreign = Pod("windows").With({"spec", "nodeName"}, node);
   t.MustCreate(kPods, foreign.With({"spec", "os"}, Obj({{"name", "windows"}})));
+  t.Cite("278d5b6212 64f797ce38");
   ExpectRefusal(t, "windows", "PodOSNotSupported");
 }
 
@@ -48,6 +49,7 @@ BEHAVIOUR("nodes/admission/refuses-what-does-not-fit") {
   const Value pod = Pod("large").With({"spec", "nodeName"}, node);
   t.MustCreate(kPods,
                pod.With({"spec", "containers"}, api::Arr({pod["spec"]["containers"][0].With("resources", much)})));
+  t.Cite("8a5a2c41a0 d2b244e9c8");
   ExpectRefusal(t, "large", "OutOfcpu");
 }
 

@@ -73,6 +73,7 @@ BEHAVIOUR("services/load-balancer/has-an-address-of-its-own") {
   const std::string a = AwaitAddress(t, "a");
   const std::string b = AwaitAddress(t, "b");
   t.Expect(a != b, "each Service has another address");
+  t.Cite("59aa2bbb9e c949152edc");
   t.MustDelete(kServices, "a");
   t.EventuallyGone(kServices, "a");
   // The cloud has four.
@@ -87,7 +88,9 @@ BEHAVIOUR("services/load-balancer/gives-its-address-back") {
   t.MustCreate(kServices, Balanced("a").With({"spec", "ports"}, Arr({Obj({{"port", 18321}})})));
   const auto has_address = [](const Value& service) { return !service["status"]["loadBalancer"]["ingress"].empty(); };
   const Duration within = IsRemote(t) ? Duration(4min) : Duration(30s);
+  t.Cite("8f0efb653b 963ea0466f a907d0bb55 c949152edc");
   t.EventuallyObject(kServices, "a", "it gets an address", has_address, within);
+  t.Cite("c949152edc");
   t.MustPatch(kServices, "a", client::PatchType::kMerge, Obj({{"spec", Obj({{"type", "ClusterIP"}})}}));
   t.EventuallyObject(
       kServices, "a", "it has no address and no finalizer any more",

@@ -47,6 +47,7 @@ Value Taking(std::string_view name, const Value& node, const std::string& resour
 }  // namespace
 
 BEHAVIOUR("nodes/extended-resources/are-advertised-and-consumed") {
+  t.Cite("021e1c12ec 15da902413 47a1b39152 a3276b76d6 b949815c14");
   WithTwoUnits(t, [&](const Value& node, const std::string& resource) {
     t.MustCreate(kPods, Taking("first", node, resource));
     AwaitReadyPod(t, "first");

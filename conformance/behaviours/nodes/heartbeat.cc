@@ -69,19 +69,25 @@ BEHAVIOUR("nodes/registration/tells-what-it-has") {
   t.Expect(!nodes.empty(), "a node is ready");
   for (const Value& node : nodes) {
     std::string name = NameOf(node);
+    t.Cite("31a59928b8 6e4d409cc0 99eaa904e7 b8b475d56e c167a3270c");
     for (std::string_view type : {"MemoryPressure", "DiskPressure", "PIDPressure"}) {
       t.Expect(!ConditionOf(node, type).is_null(), name + " has the condition " + std::string(type));
     }
+    t.Cite("0a6e6fd1dc 41bc624a9f 4c92eb59a4 61beec74c8 6e4d409cc0 a10750615f d5993aa2c8");
     for (std::string_view resource : {"cpu", "memory", "pods"}) {
       t.Expect(!node["status"]["capacity"][resource].empty(), name + " has capacity " + std::string(resource));
       t.Expect(!node["status"]["allocatable"][resource].empty(), name + " has allocatable " + std::string(resource));
     }
+    t.Cite("566143ad3c 6e4d409cc0 817bec31b2");
     std::set<std::string> addresses;
     for (const Value& address : node["status"]["addresses"].items()) addresses.insert(address["type"].str());
     t.Expect(addresses.contains("InternalIP"), name + " has an InternalIP");
+    t.Cite("9fd77a2dfd");
     t.ExpectEq(node["metadata"]["labels"]["kubernetes.io/hostname"].empty(), false, "the label hostname is missing");
+    t.Cite("6cd4fa7167 b185f2dc8f b9ad750004");
     t.ExpectEq(node["metadata"]["labels"]["kubernetes.io/os"], node["status"]["nodeInfo"]["operatingSystem"],
                "the label os");
+    t.EndCitation();
   }
 }
 
@@ -95,11 +101,14 @@ BEHAVIOUR("nodes/registration/has-no-external-address-by-itself") {
 BEHAVIOUR("nodes/heartbeat/lease-is-renewed") {
   std::string node = SomeNode(t);
   Value lease = LeaseOf(t, node);
+  t.Cite("5264cbe551");
   t.ExpectEq(lease["spec"]["holderIdentity"], node, "holderIdentity");
+  t.EndCitation();
   const int64_t valid = lease["spec"]["leaseDurationSeconds"].AsInt();
   t.Expect(valid > 0, "it has its duration");
   t.ExpectEq(lease["metadata"]["ownerReferences"][0]["kind"], "Node", "kind of its owner");
   t.ExpectEq(lease["metadata"]["ownerReferences"][0]["name"], node, "name of its owner");
+  t.Cite("45449eebc8 8d9cd89fa5 a2b10b1586 a41ace4dde b6fcc24765 e4841dfc93 efc33e8931");
   for (int renewals = 0; renewals < 3; ++renewals) {
     Value before = LeaseOf(t, node)["spec"]["renewTime"];
     t.Eventually(
@@ -114,6 +123,7 @@ BEHAVIOUR("nodes/heartbeat/status-is-restored") {
   t.Must(t.Patch(kNodes, name, client::PatchType::kStrategic, Obj({{"status", Obj({{"conditions", Arr({unready})}})}}),
                  "status"),
          "write another condition");
+  t.Cite("c167a3270c e4841dfc93");
   t.EventuallyObject(kNodes, name, "the node reports that it is ready", [](const Value& n) {
     return HasCondition(n, "Ready", "True") && !HasTaint(n, "node.kubernetes.io/not-ready", "NoExecute");
   });
@@ -163,6 +173,7 @@ BEHAVIOUR("nodes/failure/a-set-clock-gives-no-node-up") {
 
 BEHAVIOUR("nodes/failure/silent-node-turns-unknown") {
   std::string name = NameOf(RealNodes(t)[0]);
+  t.Cite("3a12c73ac2 53198b4b86 748f38066f 8d9cd89fa5 a41ace4dde bd316f642c d93bf967eb");
   t.Once([&] {
     SilentNode silent(t, name);
     t.Always(
@@ -188,8 +199,10 @@ BEHAVIOUR("nodes/failure/pods-become-unready-when-a-failed-node-falls-silent") {
   const Value failed = Obj({{"type", "Ready"}, {"status", "False"}, {"reason", "KubeletNotReady"}});
   const Value patch = Obj({{"status", Obj({{"conditions", Arr({failed})}})}});
   t.Must(t.Patch(kNodes, node, client::PatchType::kStrategic, patch, "status"), "report the node as not ready");
+  t.Cite("33c3b422c4 3fb752007b");
   t.EventuallyObject(
       kNodes, node, "Ready is Unknown", [](const Value& now) { return HasCondition(now, "Ready", "Unknown"); }, 120s);
+  t.Cite("38411c968d");
   t.EventuallyObject(kPods, "p", "it is not ready", [](const Value& pod) { return !IsReady(pod); });
 }
 
@@ -200,6 +213,7 @@ BEHAVIOUR("nodes/failure/pods-of-a-silent-node-are-evicted") {
   t.MustCreate(kPods, Pod("soon").With({"spec", "nodeName"}, name).With({"spec", "tolerations"}, Arr({soon})));
   AwaitReadyPod(t, "default");
   AwaitReadyPod(t, "soon");
+  t.Cite("12caf81571 225cd35fdd 3e0a3bf768 477b6e7855 82ca40e1fc dd40d9e4c4 fea93341a3 feea1896e1");
   t.Once([&] {
     SilentNode silent(t, name);
     AwaitUnreachable(t, name);
@@ -219,6 +233,7 @@ BEHAVIOUR("nodes/failure/pods-stay-when-all-nodes-are-silent") {
       Obj({{"key", kUnreachable}, {"operator", "Exists"}, {"effect", "NoExecute"}, {"tolerationSeconds", 40}});
   t.MustCreate(kPods, Pod("p").With({"spec", "tolerations"}, Arr({soon})));
   AwaitReadyPod(t, "p");
+  t.Cite("bfc95a5cdf");
   t.Once([&] {
     std::vector<std::unique_ptr<SilentNode>> silent;
     for (const Value& node : nodes) silent.push_back(std::make_unique<SilentNode>(t, NameOf(node)));
@@ -248,6 +263,7 @@ BEHAVIOUR("nodes/failure/workload-moves-away") {
   };
   t.Eventually("the pod runs", [&] { return !ready_pod("").empty(); });
   std::string lost = ready_pod("");
+  t.Cite("169293d49a 6c558cc104 82e3d6e2be 96225fce55");
   t.Once([&] {
     SilentNode silent(t, lost);
     t.Eventually(
@@ -261,6 +277,7 @@ BEHAVIOUR("nodes/deletion/lasts-until-its-kubelet-starts-anew") {
   t.Always(
       "the node stays away", [&] { return !t.Get(kNodes, name).ok(); }, 5s);
   SilentNode(t, name).ComeBack();
+  t.Cite("58a8c5d598 e4841dfc93");
   t.EventuallyObject(kNodes, name, "it is ready", [](const Value& n) { return HasCondition(n, "Ready", "True"); });
 }
 

@@ -21,6 +21,7 @@ BEHAVIOUR("nodes/images/are-told-with-the-node") {
   t.MustCreate(kPods, Pod("p"));
   const Value pod = AwaitReadyPod(t, "p");
   const std::string image = ContainerOf(pod, "c")["image"].str();
+  t.Cite("095893e88e 621e50cb38");
   t.EventuallyObject(
       client::kNodes, pod["spec"]["nodeName"].str(), "its status names " + image,
       [&](const Value& node) {

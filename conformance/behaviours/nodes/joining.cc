@@ -53,6 +53,7 @@ BEHAVIOUR("nodes/joining/a-token-is-enough") {
 BEHAVIOUR("nodes/joining/renews-its-certificate-in-time") {
   const std::string node = JoinedNode(t);
   std::set<std::string> renewed;
+  t.Cite("20c8bb7257 ba2cbe0813");
   // Its certificates are good for 20 minutes.
   for (int minutes = 0; minutes < 50; minutes += 10) {
     t.Sleep(10min);
@@ -60,6 +61,7 @@ BEHAVIOUR("nodes/joining/renews-its-certificate-in-time") {
     renewed.merge(IssuedTo(t, node, kKubeletSigner));
   }
   t.Expect(renewed.size() >= 2, "it has renewed its certificate twice in 50 minutes");
+  t.EndCitation();
   t.MustCreate(client::kPods, Pod("a").With({"spec", "nodeName"}, node));
   t.EventuallyObject(client::kPods, "a", "a pod runs on it",
                      [](const Value& pod) { return HasCondition(pod, "Ready", "True"); });
@@ -68,6 +70,7 @@ BEHAVIOUR("nodes/joining/renews-its-certificate-in-time") {
 BEHAVIOUR("nodes/joining/asks-for-the-certificate-of-its-port") {
   const std::string node = JoinedNode(t);
   Value asked;
+  t.Cite("20c8bb7257");
   t.Eventually("the node asks for a certificate for its port", [&] {
     for (const Value& request : t.MustList(kCertificateSigningRequests)) {
       if (request["spec"]["signerName"].AsString() == kServingSigner) asked = request;
@@ -75,15 +78,19 @@ BEHAVIOUR("nodes/joining/asks-for-the-certificate-of-its-port") {
     return !asked.is_null();
   });
   t.ExpectEq(asked["spec"]["username"], "system:node:" + node, "who asks");
+  t.EndCitation();
   Approve(t, NameOf(asked));
+  t.Cite("190f6fc85f 20c8bb7257 86b1c519ad");
   const auto claims = wire::ReadClaims(CertificateIn(AwaitCertificate(t, NameOf(asked))));
   t.Expect(claims.ok() && claims->subject.server, "the certificate is for a server");
+  t.EndCitation();
   for (const Value& address : api::NodeView(t.MustGet(kNodes, node)).Addresses()) {
     const std::vector<std::string>& names = claims->subject.names;
     const std::string text = address["address"].str();
     t.Expect(std::ranges::find(names, text) != names.end(), "the certificate names " + text);
   }
   t.MustCreate(client::kPods, Pod("a").With({"spec", "nodeName"}, node));
+  t.Cite("190f6fc85f 20c8bb7257 86b1c519ad");
   t.Eventually("the API server reads logs from the node", [&] {
     const auto log = t.Raw("GET", client::PathOf({client::kPods, t.ns(), "a", "log"}));
     return log.ok() && log->status == 200;

@@ -64,11 +64,17 @@ BEHAVIOUR("nodes/pressure/a-node-short-of-memory-says-so-for-a-while") {
   const std::string node = SomeNode(t);
   t.Step("use nearly all memory of " + node);
   t.MustCreate(kPods, User("large", node, "allocate", MegabytesOf(t, node, "memory") - 50));
+  t.Cite("ae699f824d c545021108 dc093df70a fe16b0e66f");
   const Value pressed = AwaitCondition(t, node, "MemoryPressure", "True", kMemoryTaint);
+  t.Cite("ae699f824d");
   t.ExpectEq(ConditionOf(pressed, "MemoryPressure")["reason"], "KubeletHasInsufficientMemory", "the reason");
+  t.Cite("0bc9d6900c 19a460cc13 ae699f824d");
   AwaitEviction(t, "large");
+  t.Cite("0bc9d6900c");
   t.Step("the pod is gone, and the node recovers");
+  t.Cite("0bc9d6900c b5bf856ead c545021108 dc093df70a");
   const Value well = AwaitCondition(t, node, "MemoryPressure", "False", kMemoryTaint);
+  t.Cite("b5bf856ead");
   t.ExpectEq(ConditionOf(well, "MemoryPressure")["reason"], "KubeletHasSufficientMemory", "the reason");
   const auto lasted = SecondsBetween(ConditionOf(pressed, "MemoryPressure")["lastTransitionTime"],
                                      ConditionOf(well, "MemoryPressure")["lastTransitionTime"]);
@@ -81,7 +87,9 @@ BEHAVIOUR("nodes/pressure/who-keeps-to-its-requests-stays") {
   const std::string request = std::to_string(all * 2 / 3) + "Mi";
   t.MustCreate(kPods, WithRequest(User("modest", node, "allocate", all * 2 / 3 - 10), "memory", request));
   t.MustCreate(kPods, User("greedy", node, "allocate", all / 3 - 20));
+  t.Cite("ac6f0aa8bc cf2cf06f8a");
   const Value evicted = AwaitEviction(t, "greedy");
+  t.EndCitation();
   const std::string message = evicted["status"]["message"].str();
   for (const char* part : {"The node was low on resource: memory. ", "Threshold quantity: 100Mi, available: ",
                            "Container c was using ", ", request is 0, has larger consumption of memory. "}) {
@@ -89,6 +97,7 @@ BEHAVIOUR("nodes/pressure/who-keeps-to-its-requests-stays") {
   }
   t.ExpectEq(ConditionOf(evicted, "DisruptionTarget")["reason"], "TerminationByKubelet", "the disruption's reason");
   t.Sleep(1min);
+  t.Cite("9fdc4c8e1d");
   ExpectWell(t, "modest");
 }
 
@@ -98,6 +107,7 @@ BEHAVIOUR("nodes/pressure/who-matters-less-goes-first") {
   const int64_t all = MegabytesOf(t, node, "memory");
   t.MustCreate(kPods, User("dear", node, "allocate", all * 2 / 3).With({"spec", "priorityClassName"}, high));
   t.MustCreate(kPods, User("cheap", node, "allocate", all / 3 - 20));
+  t.Cite("0099a906c3 9100b2ad53");
   AwaitEviction(t, "cheap");
   t.Sleep(1min);
   ExpectWell(t, "dear");
@@ -110,7 +120,9 @@ BEHAVIOUR("nodes/pressure/of-equals-the-largest-goes-first") {
   const std::string request = std::to_string(all / 2) + "Mi";
   t.MustCreate(kPods, WithRequest(User("asked", node, "allocate", all * 2 / 3), "memory", request));
   t.MustCreate(kPods, User("unasked", node, "allocate", all / 3 - 20));
+  t.Cite("596e095a79 9100b2ad53 ac6f0aa8bc cf2cf06f8a");
   AwaitEviction(t, "unasked");
+  t.Cite("596e095a79 9100b2ad53");
   t.Sleep(1min);
   ExpectWell(t, "asked");
 }
@@ -141,7 +153,9 @@ BEHAVIOUR("nodes/pressure/without-disk-no-pod-comes") {
   const std::string node = SomeNode(t);
   t.MustCreate(kPods, User("full", node, "fill", MegabytesOf(t, node, "ephemeral-storage") * 95 / 100));
   AwaitCondition(t, node, "DiskPressure", "True", kDiskTaint);
+  t.Cite("19a460cc13 d41a285884");
   const std::string message = AwaitEviction(t, "full")["status"]["message"].str();
+  t.EndCitation();
   t.ExpectSays(message, "The node was low on resource: ephemeral-storage. ");
   t.MustCreate(kPods, WithRequest(Pod("careful").With({"spec", "nodeName"}, node), "memory", "10Mi"));
   t.ExpectSays(AwaitEviction(t, "careful")["status"]["message"].AsString(),
@@ -154,6 +168,7 @@ BEHAVIOUR("nodes/pressure/a-deleted-file-takes-room-until-it-is-closed") {
   const Value& container = pod["spec"]["containers"][0];
   pod = pod.With({"spec", "containers"}, Arr({container.With("args", container["args"].Append("--deleted"))}));
   t.MustCreate(kPods, pod);
+  t.Cite("6760bbd8f7 7631c9bbb1");
   AwaitCondition(t, node, "DiskPressure", "True", kDiskTaint);
   t.MustDelete(kPods, "holder");
   AwaitCondition(t, node, "DiskPressure", "False", kDiskTaint);
@@ -183,8 +198,10 @@ BEHAVIOUR("nodes/pressure/unused-images-go-before-pods") {
   const int64_t all = MegabytesOf(t, node, "ephemeral-storage");
   t.MustCreate(kPods, User("user", node, "fill", all - all * 15 / 100 - (bytes >> 20) + 2));
   AwaitCondition(t, node, "DiskPressure", "True", kDiskTaint);
+  t.Cite("09b85079a2 eb67d4b282 fbbd353174");
   t.Eventually(
       "the image is gone", [&] { return !is_there(images()); }, kSoon);
+  t.Cite("09b85079a2");
   t.Sleep(1min);
   ExpectWell(t, "user");
 }

@@ -31,6 +31,7 @@ void Place(Context& t, std::string_view name, const std::string& node, const std
 
 BEHAVIOUR("nodes/registration/keeps-pods-away-at-first") {
   const Value node = t.Must(t.Create(kNodes, Named(t.UniqueName("node")), {.dry_run = true}), "create a node");
+  t.Cite("ae7306d0f2");
   t.Expect(HasTaint(node, "node.kubernetes.io/not-ready", "NoSchedule"), "it is tainted as not ready");
 }
 
@@ -40,6 +41,7 @@ BEHAVIOUR("nodes/taints/no-execute-evicts-at-once") {
   Place(t, "equal", node, {Obj({{"key", "broken"}, {"operator", "Equal"}, {"value", "yes"}, {"effect", "NoExecute"}})});
   Place(t, "exists", node, {Obj({{"key", "broken"}, {"operator", "Exists"}})});
   Place(t, "other", node, {Obj({{"key", "broken"}, {"operator", "Equal"}, {"value", "no"}, {"effect", "NoExecute"}})});
+  t.Cite("4f36147307 a7bc9f687e d1610df16e e32adef962");
   t.InTime([&] {
     AddTaint(t, node, Broken());
     for (const char* name : {"intolerant", "other"}) {
@@ -47,6 +49,7 @@ BEHAVIOUR("nodes/taints/no-execute-evicts-at-once") {
           std::string(name) + " is evicted", [&] { return IsGoing(t, name); }, 5s);
     }
   });
+  t.Cite("1e0cb84c8f 4f36147307 d1610df16e e32adef962");
   t.Always(
       "pods that tolerate the taint stay", [&] { return !IsGoing(t, "equal") && !IsGoing(t, "exists"); }, 1s);
 }
@@ -94,6 +97,7 @@ BEHAVIOUR("nodes/taints/evicted-pod-tells-of-its-disruption") {
   Place(t, "p", node);
   AddTaint(t, node, Broken());
   Value pod = t.EventuallyObject(kPods, "p", "the pod is evicted", IsTerminating);
+  t.Cite("75de60b93c");
   t.ExpectEq(ConditionOf(pod, "DisruptionTarget")["status"], "True", "the condition DisruptionTarget");
   t.ExpectEq(ConditionOf(pod, "DisruptionTarget")["reason"], "DeletionByTaintManager", "its reason");
 }
@@ -133,11 +137,15 @@ BEHAVIOUR("nodes/taints/trouble-is-a-taint") {
                                   {"PIDPressure", "node.kubernetes.io/pid-pressure"},
                                   {"NetworkUnavailable", "node.kubernetes.io/network-unavailable"}}) {
     tell(type, "True");
+    t.Cite("30cce5587a be084200cc f1d4506365");
     t.EventuallyObject(kNodes, node, std::string("it has the taint ") + key,
                        [&, key = key](const Value& n) { return HasTaint(n, key, "NoSchedule"); });
+    t.EndCitation();
     tell(type, "False");
+    t.Cite("d93bf967eb");
     t.EventuallyObject(kNodes, node, "the taint is gone",
                        [&, key = key](const Value& n) { return !HasTaint(n, key, "NoSchedule"); });
+    t.EndCitation();
   }
 }
 
@@ -145,6 +153,7 @@ BEHAVIOUR("nodes/deletion/takes-its-pods-along") {
   std::string node = BareNode(t);
   Place(t, "p", node);
   t.MustDelete(kNodes, node);
+  t.Cite("2d9573bb8c 78fe51066c");
   t.EventuallyGone(kPods, "p", 110s);
 }
 
@@ -153,9 +162,12 @@ BEHAVIOUR("nodes/deletion/marks-its-pods-as-disrupted") {
   t.MustCreate(kPods, PodFor("p", node).With({"metadata", "finalizers"}, Arr({"example.com/hold"})));
   AwaitBound(t, "p");
   t.MustDelete(kNodes, node);
+  t.Cite("0530b02359 f6a6084bad");
   const Value pod = t.EventuallyObject(kPods, "p", "it is terminating", IsTerminating, 110s);
   t.ExpectEq(pod["status"]["phase"], "Failed", "its phase");
+  t.Cite("4308e39496 f393503b1a f6a6084bad");
   t.ExpectEq(ConditionOf(pod, "DisruptionTarget")["reason"], "DeletionByPodGC", "the reason of the disruption");
+  t.EndCitation();
   RemoveFinalizers(t, kPods, "p");
 }
 
@@ -167,6 +179,7 @@ BEHAVIOUR("nodes/failure/an-out-of-service-node-loses-its-pods") {
                  Obj({{"status", Obj({{"conditions", Arr({not_ready})}})}}), "status"),
          "report the node as not ready");
   AddTaint(t, node, Obj({{"key", "node.kubernetes.io/out-of-service"}, {"effect", "NoExecute"}}));
+  t.Cite("04db33ca92 55d474e6a2");
   // Where a cloud's controller deletes the node first, the pod goes as those of deleted nodes do.
   t.EventuallyGone(kPods, "p", 110s);
 }

@@ -12,6 +12,7 @@ BEHAVIOUR("pods/init/run-again-in-a-new-sandbox") {
   const Value init = Arr({Container("first", {"exit", "0"})});
   t.MustCreate(kPods, PodOf("p", {Container("app")}).With({"spec", "initContainers"}, init));
   const Value node = AwaitReadyPod(t, "p")["spec"]["nodeName"];
+  t.Cite("796037964f c284c8ed8d");
   t.Once([&] {
     WhileAway(t, "kubelet-" + node.str(), [] {});
     t.EventuallyObject(kPods, "p", "its containers run again, after the init container", [](const Value& pod) {
@@ -23,6 +24,7 @@ BEHAVIOUR("pods/init/run-again-in-a-new-sandbox") {
 BEHAVIOUR("pods/deletion/while-its-node-was-away") {
   t.MustCreate(kPods, Pod("old"));
   const Value node = AwaitReadyPod(t, "old")["spec"]["nodeName"];
+  t.Cite("2b4c64587a");
   t.Once([&] {
     WhileAway(t, "kubelet-" + node.str(), [&] {
       t.MustDelete(kPods, "old");
@@ -37,6 +39,7 @@ BEHAVIOUR("pods/deletion/of-a-pod-recreated-while-the-watch-was-lost") {
   t.KeepContainersAlive();
   t.MustCreate(kPods, Pod("p"));
   const Value node = AwaitReadyPod(t, "p")["spec"]["nodeName"];
+  t.Cite("15a00cb26e");
   t.Once([&] {
     WhilePaused(t, "kubelet-" + node.str(), [&] {
       t.MustDelete(kPods, "p", {.grace_period_seconds = 0});

@@ -59,16 +59,25 @@ BEHAVIOUR("pods/defaults/of-the-pod") {
   t.LeaveAlone(PodAspect::kSecurity);
   Value pod = t.MustCreate(kPods, IdlePod("p").Without({"spec", "terminationGracePeriodSeconds"}));
   const Value& spec = pod["spec"];
+  t.Cite("4545a55ea7 64edfc0881");
   t.ExpectEq(spec["restartPolicy"], "Always", "restartPolicy");
+  t.Cite("69ef632889 d4f4fac9e8");
   t.ExpectEq(spec["dnsPolicy"], "ClusterFirst", "dnsPolicy");
+  t.Cite("0a9e84db14 0e3c82430e 5a8aa64d13");
   t.ExpectEq(spec["terminationGracePeriodSeconds"], 30, "terminationGracePeriodSeconds");
+  t.Cite("2c893be4dd ed9161b172 f3e9c69812");
   t.ExpectEq(spec["schedulerName"], "default-scheduler", "schedulerName");
+  t.Cite("bb8a47914b");
   t.ExpectEq(spec["enableServiceLinks"], true, "enableServiceLinks");
+  t.EndCitation();
   t.Expect(spec["securityContext"].is_object(), "there is a securityContext");
   t.ExpectEq(spec["serviceAccountName"], "default", "serviceAccountName");
   const Value usual = UsualClass(t);
+  t.Cite("54f53b54b5 9621a8762e");
   t.ExpectEq(spec["priority"], usual["value"], "priority");
+  t.Cite("673815a70d");
   t.ExpectEq(spec["preemptionPolicy"], usual["preemptionPolicy"], "preemptionPolicy");
+  t.Cite("b0d324136a");
   t.ExpectEq(pod.At({"status", "phase"}), "Pending", "the first phase");
 }
 
@@ -89,19 +98,32 @@ BEHAVIOUR("pods/defaults/of-containers") {
                                          : t.MustCreate(kPods, sent);
   moving = ContainerOf(pod, "moving");
   fixed = ContainerOf(pod, "fixed");
+  t.Cite("173bb72371");
   t.ExpectEq(moving["imagePullPolicy"], "Always", "imagePullPolicy of an image without tag");
+  t.Cite("2420a27a57");
   t.ExpectEq(fixed["imagePullPolicy"], "IfNotPresent", "imagePullPolicy of an image with a tag");
+  t.Cite("378205d0a8 f4e6a97824");
   t.ExpectEq(moving["terminationMessagePath"], "/dev/termination-log", "terminationMessagePath");
+  t.Cite("073cc8e85d 6d46f052b0 d368d0e93c");
   t.ExpectEq(moving["terminationMessagePolicy"], "File", "terminationMessagePolicy");
+  t.Cite("2a1d8d87a5");
   t.ExpectEq(moving["ports"][0]["protocol"], "TCP", "protocol of a port");
+  t.EndCitation();
   t.ExpectEq(moving["env"][0]["valueFrom"]["resourceFieldRef"]["divisor"], "0", "divisor of an amount");
   const Value& probe = moving["livenessProbe"];
+  t.Cite("a293512ff2 dc18939c8f");
   t.ExpectEq(probe["timeoutSeconds"], 1, "timeoutSeconds of a probe");
+  t.Cite("beda1c3e5e d5f75552bd");
   t.ExpectEq(probe["periodSeconds"], 10, "periodSeconds of a probe");
+  t.Cite("18edd2a532 a9c991f7b1");
   t.ExpectEq(probe["successThreshold"], 1, "successThreshold of a probe");
+  t.Cite("0de2d2f779 ecb510f045");
   t.ExpectEq(probe["failureThreshold"], 3, "failureThreshold of a probe");
+  t.Cite("9d929c6152");
   t.ExpectEq(probe["httpGet"]["path"], "/", "path of an HTTP probe");
+  t.Cite("040cdb8928 538c85d1fd");
   t.ExpectEq(probe["httpGet"]["scheme"], "HTTP", "scheme of an HTTP probe");
+  t.EndCitation();
   const auto volumes = pod["spec"]["volumes"].items();
   const auto scratch = std::ranges::find(volumes, Value("scratch"), [](const Value& each) { return each["name"]; });
   t.Expect(scratch != volumes.end(), "the pod has its volume");
@@ -125,6 +147,7 @@ BEHAVIOUR("pods/admission/tolerates-lost-nodes-for-five-minutes") {
                    {"tolerationSeconds", 7}});
   Value pod = t.MustCreate(kPods, IdlePod("p"));
   std::string setting;
+  t.Cite("497716652b c5338b9cc8 f03b4818bf");
   for (std::string_view key : {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}) {
     Value toleration = TolerationFor(pod, key);
     t.ExpectEq(toleration["effect"], "NoExecute", "effect of the toleration of " + std::string(key));
@@ -143,6 +166,7 @@ BEHAVIOUR("pods/admission/tolerates-lost-nodes-for-five-minutes") {
   const auto tolerations = pod["spec"]["tolerations"].items();
   t.ExpectEq(std::ranges::count_if(tolerations, [&](const Value& each) { return each["key"] == own["key"]; }), 1,
              "tolerations of nodes that are not ready");
+  t.Cite("497716652b f03b4818bf");
   if (!setting.empty()) t.NotApplicable("the API server acts as with " + setting);
 }
 
@@ -154,6 +178,7 @@ BEHAVIOUR("pods/admission/mounts-a-token-of-its-account") {
   idle = idle.With({"spec", "containers"}, Arr({container, container.With("name", "second")}))
              .With({"spec", "initContainers"}, Arr({container.With("name", "first")}));
   Value pod = t.MustCreate(kPods, idle);
+  t.Cite("17404b578c 368dd401b5 6b73d2898c 70e6c9517a 9c990d3ec6 d3b5d8ca21 f4cd899630");
   std::string volume = TokenMountOf(ContainerOf(pod, "c"));
   t.Expect(volume.starts_with("kube-api-access-"), "a volume is mounted where clients look for the token");
   t.ExpectEq(TokenMountOf(ContainerOf(pod, "second")), volume, "the same in the second container");
@@ -171,6 +196,7 @@ BEHAVIOUR("pods/admission/mounts-a-token-of-its-account") {
     ns |= source["downwardAPI"]["items"][0]["path"].AsString() == "namespace";
   }
   t.Expect(token && root && ns, "the volume holds token, ca.crt and namespace");
+  t.EndCitation();
   pod = t.MustCreate(kPods,
                      idle.With({"metadata", "name"}, "without").With({"spec", "automountServiceAccountToken"}, false));
   t.Expect(TokenMountOf(ContainerOf(pod, "c")).empty(), "no mount if the pod opts out");
@@ -185,8 +211,10 @@ BEHAVIOUR("pods/admission/priority-comes-from-a-class") {
     if (end.message.find("insufficient quota") == std::string::npos) throw;
     t.Step("left out: " + end.message);
   }
+  t.Cite("3e135f0e82 dbc6547de9");
   t.ExpectError(t.Create(kPods, IdlePod("own").With({"spec", "priority"}, 7)), 403, "Forbidden",
                 "must not be provided in pod spec");
+  t.Cite("75ae37851c");
   t.ExpectError(t.Create(kPods, IdlePod("none").With({"spec", "priorityClassName"}, "no-such-class")), 403, "Forbidden",
                 "no PriorityClass with name no-such-class was found");
 }
@@ -195,16 +223,20 @@ BEHAVIOUR("pods/resources/requests-default-to-limits") {
   Value limits = Obj({{"cpu", "200m"}, {"memory", "64Mi"}});
   Value pod = t.MustCreate(kPods, WithResources(IdlePod("p"), Resources(Obj({{"cpu", "100m"}}), limits)));
   const Value& requests = ContainerOf(pod, "c")["resources"]["requests"];
+  t.Cite("3809ac05b2");
   t.ExpectEq(requests["cpu"], "100m", "the request that was given");
+  t.Cite("0ff6832c50 3809ac05b2");
   t.ExpectEq(requests["memory"], "64Mi", "the request that was not given");
 }
 
 BEHAVIOUR("pods/resources/request-above-limit-is-refused") {
   Value resources = Resources(Obj({{"cpu", "300m"}}), Obj({{"cpu", "200m"}}));
+  t.Cite("fdf531148e");
   api::ApiStatus status = t.MustFail(t.Create(kPods, WithResources(IdlePod("p"), resources)), 422, "Invalid",
                                      "must be less than or equal to cpu limit");
   t.Expect(NamesField(status, "spec.containers[0].resources.requests"),
            "the cause names spec.containers[0].resources.requests: " + status.ToString());
+  t.EndCitation();
   t.ExpectError(t.Get(kPods, "p"), 404, "NotFound");
 }
 
@@ -212,11 +244,16 @@ BEHAVIOUR("pods/resources/class-of-service") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kResources);
   Value full = Obj({{"cpu", "100m"}, {"memory", "64Mi"}});
+  t.Cite("10043cf07e 68c4eb7ed0 dc47136e06");
   t.ExpectEq(QosOf(t, "none", Value::EmptyObject()), "BestEffort", "class of a pod that asks for nothing");
+  t.Cite("10043cf07e dc47136e06 e2ec1a5833");
   t.ExpectEq(QosOf(t, "equal", Resources(full, full)), "Guaranteed", "class of a pod whose requests are its limits");
+  t.Cite("0ff6832c50 10043cf07e dc47136e06");
   t.ExpectEq(QosOf(t, "limits", Resources(Value(), full)), "Guaranteed", "class of a pod with limits alone");
+  t.Cite("10043cf07e dc47136e06 dfffd56ba9");
   t.ExpectEq(QosOf(t, "less", Resources(Obj({{"cpu", "50m"}}), full)), "Burstable",
              "class of a pod that asks for less than its limit");
+  t.Cite("10043cf07e dc47136e06");
   t.ExpectEq(QosOf(t, "cpu", Resources(Obj({{"cpu", "50m"}}), Obj({{"cpu", "50m"}}))), "Burstable",
              "class of a pod without memory limit");
 }
@@ -226,6 +263,7 @@ BEHAVIOUR("pods/update/image-may-change-others-may-not") {
   Value image = Arr({Obj({{"name", "c"}, {"image", UnusedImage("v2")}})});
   Value changed = t.MustPatch(kPods, "p", client::PatchType::kStrategic, Obj({{"spec", Obj({{"containers", image}})}}));
   t.ExpectEq(TagOf(ContainerOf(changed, "c")["image"]), "v2", "the image's tag");
+  t.Cite("b695461e2d");
   for (const Value& spec : {Obj({{"restartPolicy", "Never"}}), Obj({{"terminationGracePeriodSeconds", 99}}),
                             Obj({{"hostname", "other"}})}) {
     api::ApiStatus status = t.MustFail(t.Patch(kPods, "p", client::PatchType::kMerge, Obj({{"spec", spec}})), 422,
@@ -240,6 +278,7 @@ BEHAVIOUR("pods/update/deadline-may-only-shrink") {
   auto set = [&](int seconds) {
     return t.Patch(kPods, "p", client::PatchType::kMerge, Obj({{"spec", Obj({{"activeDeadlineSeconds", seconds}})}}));
   };
+  t.Cite("9b40e2ce51");
   t.ExpectEq(t.Must(set(50), "lower the deadline")["spec"]["activeDeadlineSeconds"], 50, "the lower deadline");
   t.ExpectInvalid(set(60), "spec.activeDeadlineSeconds", "must be less than or equal to previous value");
 }
@@ -248,7 +287,9 @@ BEHAVIOUR("pods/update/counts-changes-of-the-spec") {
   t.KeepContainersAlive();
   const Value limited = Pod("p").With({"spec", "activeDeadlineSeconds"}, 5000);
   const Value made = t.MustCreate(kPods, limited.With({"metadata", "generation"}, 100));
+  t.Cite("0cf828c0df");
   t.ExpectEq(made["metadata"]["generation"], 1, "the generation of a new pod, whatever it asks for");
+  t.EndCitation();
   AwaitReadyPod(t, "p");
   const auto patch = [&](const Value& change) {
     return t.MustPatch(kPods, "p", client::PatchType::kMerge, change)["metadata"]["generation"].AsInt();
@@ -264,9 +305,12 @@ BEHAVIOUR("pods/update/counts-changes-of-the-spec") {
   t.ExpectEq(patch(mark(Obj({{"annotations", Obj({{"a", "b"}})}}))), int64_t{1}, "after a change of its metadata");
   t.ExpectEq(patch(mark(Obj({{"generation", 7}}))), int64_t{1}, "after an attempt to set it");
   constexpr int kChanges = 499;
+  t.Cite("0cf828c0df");
   for (int i = 1; i <= kChanges; ++i) patch(Obj({{"spec", Obj({{"activeDeadlineSeconds", 5000 - i}})}}));
   t.ExpectEq(t.MustGet(kPods, "p")["metadata"]["generation"], 1 + kChanges, "after many changes of its spec");
+  t.Cite("188939ca51 573edb9a05 8d0b498075 ced986af65");
   await_seen(1 + kChanges);
+  t.EndCitation();
   client::DeleteOptions patient;
   patient.grace_period_seconds = 60;
   t.MustDelete(kPods, "p", patient);
@@ -286,6 +330,7 @@ BEHAVIOUR("pods/update/gates-may-only-go") {
   t.ExpectInvalid(t.Create(kPods, pod.With({"spec", "nodeName"}, "n")), "spec.nodeName",
                   "cannot be set until all schedulingGates have been cleared");
   t.MustCreate(kPods, pod.With({"spec", "nodeSelector"}, Obj({{"disk", "ssd"}})));
+  t.Cite("7296da2975");
   const api::ApiStatus refused = t.MustFail(change(gates({"a", "c"})), 422, "Invalid", "only deletion is allowed");
   t.Expect(NamesField(refused, "spec.schedulingGates[1].name"), "the cause names the gate: " + refused.ToString());
   t.ExpectInvalid(change(Obj({{"nodeSelector", Obj({{"disk", "hdd"}})}})), "spec.nodeSelector",
@@ -295,6 +340,7 @@ BEHAVIOUR("pods/update/gates-may-only-go") {
   t.Must(change(gates({"b"})), "remove a gate");
   t.Must(change(gates({})), "remove the last one");
   t.ExpectInvalid(change(gates({"b"})), "spec.schedulingGates", "only deletion is allowed");
+  t.EndCitation();
   t.ExpectInvalid(change(Obj({{"nodeSelector", Obj({{"other", "label"}})}})), "spec",
                   "pod updates may not change fields");
 }
@@ -325,11 +371,14 @@ BEHAVIOUR("pods/admission/enforces-mountable-secrets") {
         with_container("env: [{name: A, valueFrom: {secretKeyRef: {key: k, name: " + secret + "}}}]"),
         with_container("envFrom: [{secretRef: {name: " + secret + "}}]")};
   };
+  t.Cite("0dc55e0de2 1907a52a1d 3c7773bdc1 d6391d2dbb e2e12d2bf9 e420b8f7a2 f2df450edf");
   for (const Value& each : pods_using("listed"))
     t.Must(t.Create(kPods, each, {.dry_run = true}), "use a listed Secret");
+  t.Cite("0dc55e0de2 1907a52a1d 3c7773bdc1 c26ae6e486 d6391d2dbb e2e12d2bf9 e420b8f7a2 f2df450edf");
   for (const Value& each : pods_using("other")) {
     t.ExpectError(t.Create(kPods, each, {.dry_run = true}), 403, "Forbidden", "does not reference");
   }
+  t.EndCitation();
   t.MustCreate(kPods, pod);
   const Value debugger =
       Merged(Obj({{"image", Container("c")["image"]}}), "name: debugger, envFrom: [{secretRef: {name: other}}]");

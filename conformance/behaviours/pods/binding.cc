@@ -48,10 +48,13 @@ Context::ApiResult PatchNodeName(Context& t, const std::string& pod, std::string
 BEHAVIOUR("pods/binding/sets-the-node-once") {
   std::string node = SomeNode(t);
   t.MustCreate(kPods, Unclaimed("p"));
+  t.Cite("83b04e8985 89fec10f4e 96398b3a7e b2cf7ec79a");
   MustBind(t, "p", node);
   Value pod = t.MustGet(kPods, "p");
   t.ExpectEq(pod["spec"]["nodeName"], node, "nodeName");
+  t.Cite("96398b3a7e");
   t.Expect(HasCondition(pod, "PodScheduled", "True"), "the condition PodScheduled is True");
+  t.Cite("ac65969f43");
   t.Once([&] {
     t.ExpectError(Bind(t, "p", "another"), 409, "Conflict", "already assigned to node");
     t.ExpectError(Bind(t, "p", node), 409, "Conflict", "already assigned to node");
@@ -72,8 +75,10 @@ BEHAVIOUR("pods/binding/wants-a-node-as-target") {
 BEHAVIOUR("pods/binding/node-name-at-creation-needs-no-scheduler") {
   std::string node = SomeNode(t);
   t.MustCreate(kPods, Unclaimed("p").With({"spec", "nodeName"}, node));
+  t.Cite("026bee04e2 4b79c57fe4 4bca291a17 9299e62c6d d2b244e9c8");
   Value pod = AwaitReadyPod(t, "p");
   t.ExpectEq(pod["spec"]["nodeName"], node, "nodeName");
+  t.EndCitation();
   t.Expect(HasCondition(pod, "PodScheduled", "True"), "the condition PodScheduled is True");
 }
 
@@ -98,7 +103,9 @@ BEHAVIOUR("pods/binding/by-the-collection-brings-no-zone") {
   };
   t.MustCreate(kPods, Unclaimed("p"));
   MustBind(t, "p", node);
+  t.Cite("7128ee9b5a");
   t.ExpectEq(zone_of("p"), "east-1", "the zone of a pod that is bound by its own path");
+  t.EndCitation();
   t.MustCreate(kPods, Unclaimed("q"));
   t.Once([&] { t.Must(t.Create({"", "v1", "bindings"}, BindingOf("q", node)), "post a binding to the collection"); });
   t.ExpectEq(t.MustGet(kPods, "q")["spec"]["nodeName"], node, "nodeName");

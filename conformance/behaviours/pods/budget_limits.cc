@@ -45,7 +45,9 @@ BEHAVIOUR("pods/budget/does-not-hold-deletions-and-rollouts-back") {
   AwaitRollout(t, "needed");
   NeedAll(t);
   const std::string pod = NameOf(ActivePods(t, "app=needed").at(0));
+  t.Cite("424d96917b");
   t.Once([&] { t.ExpectError(EvictNeeded(t, pod), 429, "TooManyRequests"); });
+  t.EndCitation();
   t.Step("delete the pod");
   t.MustDelete(kPods, pod);
   t.EventuallyGone(kPods, pod);

@@ -39,11 +39,15 @@ BEHAVIOUR("pods/command/is-the-pods-or-the-images") {
   const auto pod = [&](const char* name, const Value& container) {
     return PodOf(name, {container.With("env", variables)});
   };
+  t.Cite("0624ac6539 8467c4e31f 95a4c0e0ec 9680bb583f b398183c6e b53b0248f1 ccadf6fdc9");
   t.ExpectEq(PrintedBy(t, pod("args", plain.With("args", words))), "blue\n", "arguments for the image's program");
+  t.Cite("176ad2a785 b398183c6e c556fefba9 ccadf6fdc9");
   t.ExpectEq(PrintedBy(t, pod("command", plain.With("command", whole))), "blue\n", "a command");
+  t.Cite("b398183c6e ccadf6fdc9");
   t.ExpectEq(PrintedBy(t, pod("both",
                               plain.With("command", Arr({"/testpod", "tell"})).With("args", Arr({"env", "$(WHICH)"})))),
              "blue\n", "both");
+  t.EndCitation();
   t.Step("neither: the image's own program, which runs until it is stopped");
   t.MustCreate(kPods, pod("none", plain));
   AwaitReadyPod(t, "none");
@@ -65,6 +69,9 @@ BEHAVIOUR("pods/environment/from-objects-in-each-way") {
     expected += "map\nsecret\n";
   }
   const Value container = Container("c", command).With("env", variables).With("envFrom", Value::Array(std::move(all)));
+  t.Cite(
+      "0382074d22 09bb06b6c8 17ba4d4fd7 30c9f9a46a 36c2c2572e 4405b269fb 461aa8650d 479baf594d 55ed8ee050 8d5e627178 "
+      "8e1650ac08 982a79ecd1 9e800fb9e5 c8d04d70dc c9880985c7 dd3154ab0d eeb0007fc9 ef84fe91c0");
   t.ExpectEq(PrintedBy(t, PodOf("p", {container})), expected, "what the program prints");
 }
 
@@ -94,6 +101,9 @@ BEHAVIOUR("pods/environment/shows-where-a-pod-runs") {
   for (const Value& host : status["hostIPs"].items()) hosts += (hosts.empty() ? "" : ",") + host["ip"].str();
   std::string expected = "p\n" + t.ns() + "\n" + UidOf(pod) + "\n" + status["podIP"].str() + "\n";
   expected += status["hostIP"].str() + "\n" + hosts + "\n" + pod["spec"]["nodeName"].str() + "\ndefault\n";
+  t.Cite(
+      "08f242ae56 0e3de78ffb 52b2504a18 5c2cd7fade 79721c2510 9113b6625f a8912caba8 b33f7dc6f9 bbadab1451 ca8f914385 "
+      "cf125a543b d1d591fd77 f9aef7b949 fc8524ba48");
   t.ExpectEq(printed, expected + "2\n50331648\n1\n25165824\n", "what the program prints");
 }
 
@@ -116,6 +126,7 @@ BEHAVIOUR("pods/environment/names-services") {
   const std::string expected = address + "\n8765\n8765\n" + url + "\n" + url + "\ntcp\n8765\n" + address + "\n";
   t.KeepContainersAlive();
   int tries = 0;
+  t.Cite("14e018c1df 264d50ee7e 45fe2a33b9 6d46621c4f b81499dcb3 bbc3fdcdee ee84a2208b");
   // Nodes hear of a Service a little later.
   t.Eventually("a new pod has the variables of the Service", [&] {
     const std::string name = "p" + std::to_string(++tries);
@@ -125,10 +136,12 @@ BEHAVIOUR("pods/environment/names-services") {
     });
     return StatusOf(ended, "c")["state"]["terminated"]["message"].AsString() == expected;
   });
+  t.Cite("14e018c1df");
   t.Step("a pod that wants none of them");
   const Value loner = PodOf("loner", {Container("c", command)}).With({"spec", "enableServiceLinks"}, false);
   t.MustCreate(kPods, WithPolicy(loner, "Never"));
   AwaitPhase(t, "loner", "Failed");
+  t.EndCitation();
   const Value inside = PodOf("inside", {Container("c", {"tell", "env", "KUBERNETES_SERVICE_PORT"})});
   t.ExpectEq(PrintedBy(t, inside.With({"spec", "enableServiceLinks"}, false)), "443\n", "the port of the API");
 }
@@ -141,16 +154,21 @@ BEHAVIOUR("pods/admission/takes-over-from-its-account") {
     return t.Must(t.Create(kPods, pod, {.dry_run = true}), "create a pod")["spec"];
   };
   const Value idle = IdlePod("p").Without({"spec", "imagePullSecrets"});
+  t.Cite("268a09f7bb 837adaf42a f6ebecc91a");
   t.ExpectEq(made(idle)["serviceAccountName"], "default", "the account of a pod that names none");
+  t.EndCitation();
   const Value own = idle.With({"spec", "serviceAccountName"}, "robot");
+  t.Cite("26abb2142a bb682716dc");
   // A controller may add pull secrets to every ServiceAccount.
   t.Eventually("a pod that names no pull secrets gets those of its account", [&] {
     const Value inherited = made(own)["imagePullSecrets"];
     return std::ranges::count(inherited.items(), secrets("of-account")[0]) == 1 &&
            inherited == t.MustGet(client::kServiceAccounts, "robot")["imagePullSecrets"];
   });
+  t.Cite("bb682716dc");
   t.ExpectEq(made(own.With({"spec", "imagePullSecrets"}, secrets("own")))["imagePullSecrets"], secrets("own"),
              "logins of a pod that names some");
+  t.Cite("5297665170 ");
   t.ExpectError(t.Create(kPods, idle.With({"spec", "serviceAccountName"}, "nobody")), 403, "Forbidden", "nobody");
 }
 
@@ -165,15 +183,29 @@ BEHAVIOUR("pods/admission/gives-each-container-the-files-of-its-account") {
   };
   t.MustCreate(kPods, pod("p", command).With({"spec", "initContainers"}, Arr({Container("first", command)})));
   const Value ended = AwaitPhase(t, "p", "Succeeded");
+  t.Cite("0964999482 48397eea4a d50f6752eb ed31ae63bd");
   const std::string root = t.MustGet(kConfigMaps, "kube-root-ca.crt")["data"]["ca.crt"].str();
+  t.Cite("0964999482 0f8bcd3b19 48397eea4a 6389f2e93d 7a968bcba2 d50f6752eb ed31ae63bd f9aef7b949");
   for (const char* name : {"first", "c"}) {
     const std::string said = StatusOf(ended, name)["state"]["terminated"]["message"].str();
     t.ExpectEq(said, t.ns() + "\n" + root + "\n", std::string("what ") + name + " finds");
   }
+  t.Cite("7a968bcba2");
   t.Step("the token");
+  t.Cite(
+      "0964999482 10890b4b66 1dae02a3f3 368dd401b5 48397eea4a 6b73d2898c 79518d17a9 7a968bcba2 b77f7a4036 d0497fba6d "
+      "e0c002ff75 e6b1a729d8 f4cd899630");
   t.MustCreate(kPods, pod("q", {"tell", "cat", folder + "token"}));
+  t.Cite(
+      "0964999482 10890b4b66 1dae02a3f3 368dd401b5 48397eea4a 6b73d2898c 70cc9b78fb 79518d17a9 7a968bcba2 80e5b15219 "
+      "872389fb52 87318e956d 984c45e990 b77f7a4036 c1fb8b1d2f cc11fc1d57 d0497fba6d d6b352d8a2 e0c002ff75 e6b1a729d8 "
+      "f29b6e1d77 f4cd899630");
   const std::string token = StatusOf(AwaitPhase(t, "q", "Succeeded"), "c")["state"]["terminated"]["message"].str();
   const Value review = ReviewToken(t, token.substr(0, token.find('\n')));
+  t.Cite(
+      "0964999482 10890b4b66 1dae02a3f3 368dd401b5 37ddd5d958 48397eea4a 6b73d2898c 70cc9b78fb 79518d17a9 7a968bcba2 "
+      "80e5b15219 872389fb52 87318e956d 984c45e990 b77f7a4036 c1fb8b1d2f cc11fc1d57 d0497fba6d d6b352d8a2 e0c002ff75 "
+      "e6b1a729d8 f29b6e1d77 f4cd899630");
   t.ExpectEq(review["user"]["username"], "system:serviceaccount:" + t.ns() + ":robot", "whom it stands for");
 }
 
@@ -189,6 +221,7 @@ BEHAVIOUR("pods/admission/mounts-a-token-where-asked") {
   account("unset", Value());
   account("yes", true);
   account("no", false);
+  t.Cite("17404b578c 58785348df 624d952798 70e6c9517a 8d8bbcf0c6 92a73f408b c01a1a652a c8bb629a65 fd7fba569d");
   for (const std::string of_account : {"unset", "yes", "no"}) {
     for (const Value& of_pod : {Value(), Value(true), Value(false)}) {
       const std::string name = of_account + (of_pod.is_null() ? "-unset" : of_pod.AsBool() ? "-yes" : "-no");

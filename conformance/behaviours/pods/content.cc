@@ -52,12 +52,16 @@ BEHAVIOUR("pods/security/what-must-not-be-root-waits") {
   const auto waits = [](const Value& pod) {
     return StatusOf(pod, "c")["state"]["waiting"]["reason"].AsString() == "CreateContainerConfigError";
   };
+  t.Cite("2c8042b38a 73bae916aa e5b1f94357");
   t.EventuallyObject(kPods, "p", "it waits with CreateContainerConfigError", waits);
   t.ExpectEq(RestartsOf(t.MustGet(kPods, "p"), "c"), int64_t{0}, "restarts of a container that never ran");
 }
 
 BEHAVIOUR("pods/environment/variables-refer-to-earlier-ones") {
   const Value variables = Arr({Variable("A", "one"), Variable("B", "$(A) $$(A) $(C)"), Variable("C", "late")});
+  t.Cite(
+      "02e200db28 0d5ecf6e3d 0df937064a 2fa7ab1786 555ff9b60e 7957300b21 7c8da7114c 8a16c559a2 942b430282 ce055b5a95 "
+      "dbf8d9e93e fc9d129b63");
   ExpectTold(t, Teller({"env", "B"}, Obj({{"env", variables}})), "one $(A) $(C)\n");
 }
 
@@ -66,6 +70,8 @@ BEHAVIOUR("pods/environment/from-config-maps-and-secrets") {
   t.MustCreate(kSecrets, Named("login").With("stringData", Obj({{"password", "open sesame"}})));
   const Value all = Obj({{"prefix", "MY_"}, {"configMapRef", Obj({{"name", "settings"}})}});
   const Value one = VariableFrom("PASSWORD", "secretKeyRef", Obj({{"name", "login"}, {"key", "password"}}));
+  t.Cite(
+      "1150146901 387940e568 3d6f96b1c2 3d81cb6cb9 4146e4bfdf 5e7446882e 971ddcb01a abb29ed33a beb9d1ac36 f921a9745a");
   ExpectTold(t,
              Teller({"env", "MY_COLOUR", "MY_SIZE", "PASSWORD"}, Obj({{"envFrom", Arr({all})}, {"env", Arr({one})}})),
              "blue\nsmall\nopen sesame\n");
@@ -77,6 +83,7 @@ BEHAVIOUR("pods/environment/from-a-file-of-an-init-container") {
   const Value writer = Container("i", {"write", "/v/f", "# made\nA='one two'\n"}).With("volumeMounts", mounts);
   const Value reference = Obj({{"volumeName", "v"}, {"path", "f"}, {"key", "A"}});
   const Value pod = Teller({"env", "X"}, Obj({{"env", Arr({VariableFrom("X", "fileKeyRef", reference)})}}));
+  t.Cite("0ae12fa851 1af61fcd79 810854c28a aa51a39322 d13df34127 e0fb78f189 ec513b8ee9 f59565fd16");
   ExpectTold(t,
              pod.With({"spec", "initContainers"}, Arr({writer}))
                  .With({"spec", "volumes"}, Arr({Obj({{"name", "v"}, {"emptyDir", Value::EmptyObject()}})})),
@@ -90,7 +97,9 @@ BEHAVIOUR("pods/environment/waits-for-what-it-refers-to") {
   const auto waits = [](const Value& pod) {
     return StatusOf(pod, "c")["state"]["waiting"]["reason"].AsString() == "CreateContainerConfigError";
   };
+  t.Cite("9a4f9e146e");
   t.EventuallyObject(kPods, "teller", "its container waits with CreateContainerConfigError", waits);
+  t.EndCitation();
   t.Step("create what it waits for");
   t.MustCreate(kConfigMaps, ConfigMap("late", Obj({{"K", "here"}})));
   t.ExpectEq(LastWords(t, "teller"), "here\n", "the program's output");
@@ -99,6 +108,7 @@ BEHAVIOUR("pods/environment/waits-for-what-it-refers-to") {
 BEHAVIOUR("pods/environment/optional-references-may-be-absent") {
   const Value reference = Obj({{"name", "none"}, {"key", "K"}, {"optional", true}});
   const Value variables = Arr({VariableFrom("K", "secretKeyRef", reference), Variable("A", "$(K)")});
+  t.Cite("56d3457e3e 942b430282");
   ExpectTold(t, Teller({"env", "A"}, Obj({{"env", variables}})), "$(K)\n");
 }
 
@@ -110,6 +120,7 @@ BEHAVIOUR("pods/environment/shows-fields-and-resources") {
            VariableFrom("MEMORY", "resourceFieldRef", Obj({{"resource", "limits.memory"}, {"divisor", "1Mi"}}))});
   const Value limits = Obj({{"limits", Obj({{"cpu", "100m"}, {"memory", "24Mi"}})}});
   const Value pod = Teller({"env", "NAME", "APP", "CPU", "MEMORY"}, Obj({{"env", variables}, {"resources", limits}}));
+  t.Cite("3843644c5b 5e4652a107 bbadab1451 c303e6fac4");
   ExpectTold(t, WithLabels(pod, Obj({{"app", "web"}})), "teller\nweb\n1\n24\n");
 }
 
@@ -117,7 +128,11 @@ BEHAVIOUR("pods/volumes/show-config-maps") {
   t.MustCreate(kConfigMaps, ConfigMap("settings", Obj({{"a.conf", "first"}, {"b.conf", "second"}})));
   const Value items = Arr({Obj({{"key", "b.conf"}, {"path", "deep/b"}})});
   const Value source = Obj({{"name", "settings"}, {"items", items}});
+  t.Cite(
+      "01fd8077dd 1aef7cfebb 430ada7a73 63ff4bc43e 673b66a496 7487916d8d 84bc5987cf 90ce1fdaa3 a028f9b906 a0c0a4342c "
+      "db7057b58a e37ea15af1 eb28ef1b69 ece082a6cc");
   ExpectTold(t, Teller({"cat", "/etc/app/deep/b"}, MountedAt("/etc/app"), Volume("configMap", source)), "second\n");
+  t.Cite("63ff4bc43e ece082a6cc");
   t.Step("a file that `items` leaves out");
   const Value other = Teller({"cat", "/etc/app/a.conf"}, MountedAt("/etc/app"), Volume("configMap", source));
   t.MustCreate(kPods, other.With({"metadata", "name"}, "other"));
@@ -126,6 +141,7 @@ BEHAVIOUR("pods/volumes/show-config-maps") {
 
 BEHAVIOUR("pods/volumes/show-secrets-decoded") {
   t.MustCreate(kSecrets, Named("login").With("data", Obj({{"password", "b3BlbiBzZXNhbWU="}})));
+  t.Cite("4146e4bfdf 5ae9590106 78ac7795f3 8164f4694a ca36474b78 dd154dbd0f e2e12d2bf9");
   ExpectTold(t,
              Teller({"cat", "/login/password"}, MountedAt("/login"), Volume("secret", Obj({{"secretName", "login"}}))),
              "open sesame\n");
@@ -136,6 +152,7 @@ BEHAVIOUR("pods/volumes/project-several-sources") {
   const Value field = Obj({{"path", "me"}, {"fieldRef", Obj({{"fieldPath", "metadata.name"}})}});
   const Value sources =
       Arr({Obj({{"configMap", Obj({{"name", "settings"}})}}), Obj({{"downwardAPI", Obj({{"items", Arr({field})}})}})});
+  t.Cite("555eb89ce5");
   ExpectTold(t,
              Teller({"cat", "/all/a", "/all/me"}, MountedAt("/all"), Volume("projected", Obj({{"sources", sources}}))),
              "map\nteller\n");

@@ -26,8 +26,10 @@ BEHAVIOUR("pods/status/comes-step-by-step") {
   AwaitReadyPod(t, "p");
   t.Eventually("a watch has shown that it is ready",
                [&] { return !watch->events().empty() && IsReady(watch->events().back().object); });
+  t.Cite("9dc21e9e8b");
   Step last = Step::kStored;
   t.Expect(StepOf(watch->events().front().object) == Step::kStored, "first, the pod is stored without a node");
+  t.Cite("3d1f62d47e 9dc21e9e8b a0eb82680b");
   for (const WatchRecord& record : watch->events()) {
     const Step step = StepOf(record.object);
     t.Expect(step >= last, "no step is taken back");

@@ -125,10 +125,12 @@ Value CertificateFrom(const std::string& signer) {
 BEHAVIOUR("pods/trust-bundles/come-by-name-and-by-signer") {
   t.KeepContainersAlive();
   const std::string signer = NewSigner(t);
+  t.Cite("4bbcf1d50c");
   const Bundle one = NewBundle(t, signer, "one", Alive("yes"));
   const Bundle two = NewBundle(t, signer, "two", Alive("yes"));
   const Bundle old = NewBundle(t, signer, "old", Alive("no"));
   const Bundle own = NewBundle(t, "", "own", Alive("yes"));
+  t.EndCitation();
   const Value of_signer = Obj({{"signerName", signer}, {"path", "roots"}});
   const auto selected = [&](const Value& labels) {
     return of_signer.With("labelSelector", labels.is_null() ? Value::EmptyObject() : Obj({{"matchLabels", labels}}));
@@ -138,18 +140,27 @@ BEHAVIOUR("pods/trust-bundles/come-by-name-and-by-signer") {
     return SaidBy(t,
                   PodWith("p" + std::to_string(++pods), "clusterTrustBundle", {source}, {"tell", "cat", "/v/roots"}));
   };
+  t.Cite("27cffd17f6 2fc192134f 4bbcf1d50c 51393a4b51 5c755e7c83 d6f729db5f");
   ExpectRoots(t, seen(Obj({{"name", own.name}, {"path", "roots"}})), {&own});
+  t.Cite("171ba9faf0 5c755e7c83 d6f729db5f");
   ExpectRoots(t, seen(selected(Alive("yes"))), {&one, &two});
+  t.Cite("f0a100a3c3");
   // The other order meets a bug of the kubelet, and has its own behaviour.
   ExpectRoots(t, seen(of_signer.With("optional", true)), {});
+  t.Cite("4c6ada6447 6f80489b01 dd2cf5692d");
   ExpectRoots(t, seen(selected(Value())), {&one, &two, &old});
+  t.EndCitation();
   t.Step("what does not exist, and is optional");
+  t.Cite("105064adf0 b1e4888500");
   ExpectRoots(t, seen(Obj({{"name", "no-such-bundle"}, {"path", "roots"}, {"optional", true}})), {});
+  t.Cite("7412c9a390 b1e4888500");
   ExpectRoots(t, seen(selected(Alive("perhaps")).With("optional", true)), {});
+  t.EndCitation();
   t.Step("two of them in one volume");
   const Value both = PodWith("both", "clusterTrustBundle",
                              {Obj({{"name", own.name}, {"path", "roots"}}), selected(Alive("no")).With("path", "old")},
                              {"tell", "cat", "/v/roots", "/v/old"});
+  t.Cite("b2c136dda9");
   t.ExpectEq(SaidBy(t, both), own.roots + "\n" + old.roots + "\n", "both files");
 }
 
@@ -162,6 +173,7 @@ BEHAVIOUR("pods/trust-bundles/no-selector-differs-from-the-empty-one") {
   const std::vector<std::string> read = {"tell", "cat", "/v/roots"};
   ExpectRoots(t, SaidBy(t, PodWith("all", "clusterTrustBundle", {all}, read)), {&bundle});
   const Value node = t.MustGet(kPods, "all")["spec"]["nodeName"];
+  t.Cite("f0a100a3c3");
   ExpectRoots(t, SaidBy(t, PodWith("none", "clusterTrustBundle", {none}, read).With({"spec", "nodeName"}, node)), {});
 }
 
@@ -227,17 +239,24 @@ BEHAVIOUR("pods/certificates/are-signed-for-the-pods-own-key") {
       {"short", CertificateFrom(signer).With("maxExpirationSeconds", 3600).With("userAnnotations", notes)}};
   for (const auto& [name, source] : pods) {
     t.MustCreate(kPods, PodWith(name, "podCertificate", {source}, {"tell", "cat", "/v/own.pem"}));
+    t.Cite("28a924509c 54fd80c138 a7daeacd0b bac8749ee2");
     const Value request = SignFor(t, authority, name);
+    t.EndCitation();
     const Value& spec = request["spec"];
     const bool is_short = source.Has("maxExpirationSeconds");
+    t.Cite("8a15eb402c e63c53b9ce");
     t.ExpectEq(spec["maxExpirationSeconds"], is_short ? 3600 : 86400, "for how long the certificate may be valid");
+    t.Cite("1de79797bb d1b3fe6adf e7c1130380");
     t.ExpectEq(spec["unverifiedUserAnnotations"], is_short ? notes : Value(), "what the signer should know");
+    t.Cite("49ea84df8d");
     t.ExpectEq(spec["podUID"], UidOf(t.MustGet(kPods, name)), "whose certificate it is");
+    t.Cite("28a924509c 42785118d3 452b7343e4 54fd80c138 a7daeacd0b bac8749ee2 da122670f9 f148833c4f f546c930a6");
     const Value ended = AwaitPhase(t, name, "Succeeded");
     const std::string file = StatusOf(ended, "c")["state"]["terminated"]["message"].str();
     t.Expect(file.starts_with("-----BEGIN PRIVATE KEY-----\n"), "the file begins with the key");
     const std::string chain = request["status"]["certificateChain"].str();
     t.Expect(file.find(chain) != std::string::npos, "the certificate of the signer follows: " + file);
+    t.EndCitation();
   }
 }
 
@@ -257,6 +276,7 @@ BEHAVIOUR("pods/trust-bundles/follow-their-objects") {
   const Value other = Obj({{"trustBundle", Authority(t, "two").certificate_pem}});
   for (const std::string& name : {bundle.name, unlinked.name})
     t.MustPatch(kClusterTrustBundles, name, client::PatchType::kMerge, Obj({{"spec", other}}));
+  t.Cite("51393a4b51");
   for (const auto& [name, source] : pods) {
     t.EventuallyObject(
         kPods, name, "its program finds another file", [](const Value& pod) { return HasPhase(pod, "Succeeded"); },
@@ -298,9 +318,13 @@ BEHAVIOUR("pods/certificates/life-has-bounds") {
     return t.Create(kPods, PodWith("p", "podCertificate", {source}, {"sleep"}), {.dry_run = true});
   };
   constexpr int kLongest = 91 * 24 * 3600;
+  t.Cite("fe361f2a29");
   t.ExpectInvalid(create(kLongest + 1), "spec.volumes", "if provided, maxExpirationSeconds must be <= 7862400");
+  t.Cite("ed07f94cf4");
   t.ExpectInvalid(create(3599), "spec.volumes", "if provided, maxExpirationSeconds must be >= 3600");
+  t.Cite("fe361f2a29");
   t.Must(create(kLongest), "create a pod with the longest life");
+  t.EndCitation();
   t.Must(create(3600), "create a pod with the shortest life");
 }
 

@@ -43,8 +43,11 @@ BEHAVIOUR("pods/devices/are-prepared-before-the-pod-starts") {
   t.KeepContainersAlive();
   const std::string device_class = OfferDevices(t);
   UseDevice(t, "good", device_class, {"tell", "env", "CLAIMED_DEVICE"});
+  t.Cite("0f11c32f84 4255f8bacd b629974ee2 d2a680d255");
   const Value ended = AwaitPhase(t, "good", "Succeeded");
+  t.Cite("0f11c32f84 1baee75d12 2396d5a610 2a8df91b50 4255f8bacd b629974ee2 d2a680d255");
   t.ExpectEq(StatusOf(ended, "c")["state"]["terminated"]["message"], "good\n", "what the driver gives");
+  t.Cite("d2a680d255");
   const Value refused = UseDevice(t, "refused", device_class, {"exit", "0"});
   AwaitEvent(t, refused, "FailedPrepareDynamicResources", "ResourceClaim refused: the device is broken");
   KeepsPhase(t, "refused", "Pending");
@@ -53,6 +56,7 @@ BEHAVIOUR("pods/devices/are-prepared-before-the-pod-starts") {
 BEHAVIOUR("pods/devices/are-returned-before-the-pod-has-ended") {
   t.KeepContainersAlive();
   UseDevice(t, "kept", OfferDevices(t), {"exit", "0"});
+  t.Cite("d2a680d255");
   const Value pod = t.EventuallyObject(kPods, "kept", "its container has ended",
                                        [](const Value& now) { return StatusOf(now, "c")["state"].Has("terminated"); });
   t.Expect(!HasPhase(pod, "Succeeded"), "the pod has not ended while the driver has not taken the device back");
@@ -83,6 +87,7 @@ BEHAVIOUR("pods/devices/are-in-the-containers-status") {
   const Value pod = AwaitReadyPod(t, "p");
   const std::string device = "kubeproof.dev/claim=" + UidOf(t.MustGet(kResourceClaims, "p"));
   const Value health = Obj({{"resourceID", device}, {"health", "Unknown"}});
+  t.Cite("6573292ed2 a65ac777ea c2cadabbc2");
   t.ExpectEq(StatusOf(pod, "c")["allocatedResourcesStatus"],
              Arr({Obj({{"name", "claim:device"}, {"resources", Arr({health})}})}), "the container's devices");
 }

@@ -81,7 +81,9 @@ BEHAVIOUR("pods/budget/says-how-many-pods-may-go") {
   StartDeployment(t, 3);
   MakeBudget(t, "b", Obj({{"minAvailable", 2}}));
   const Value status = AwaitBudget(t, "b", 3, 1);
+  t.Cite("d39fb50510");
   t.ExpectEq(status["expectedPods"], 3, "expectedPods");
+  t.EndCitation();
   t.ExpectEq(status["desiredHealthy"], 2, "desiredHealthy");
   const Value condition = ConditionOf(Obj({{"status", status}}), "DisruptionAllowed");
   t.ExpectEq(condition["status"], "True", "the condition DisruptionAllowed");
@@ -92,7 +94,9 @@ BEHAVIOUR("pods/budget/percentages-are-rounded-up") {
   t.KeepContainersAlive();
   StartDeployment(t, 3);
   MakeBudget(t, "least", Obj({{"minAvailable", "50%"}}));
+  t.Cite("424d96917b");
   t.ExpectEq(AwaitBudget(t, "least", 3, 1)["desiredHealthy"], 2, "pods that 50% of 3 stand for");
+  t.EndCitation();
   t.MustDelete(kPodDisruptionBudgets, "least");
   MakeBudget(t, "most", Obj({{"maxUnavailable", "30%"}}));
   t.ExpectEq(AwaitBudget(t, "most", 3, 1)["desiredHealthy"], 2, "pods that must stay when 30% of 3 may go");
@@ -102,6 +106,7 @@ BEHAVIOUR("pods/budget/pods-without-controller-need-a-number") {
   t.KeepContainersAlive();
   for (const char* name : {"a", "b"}) StartReady(t, name);
   MakeBudget(t, "share", Obj({{"maxUnavailable", 1}}));
+  t.Cite("36aedb2201 e60be5da8a");
   AwaitBudget(t, "share", 2, 0);
   t.MustDelete(kPodDisruptionBudgets, "share");
   MakeBudget(t, "number", Obj({{"minAvailable", 1}}));
@@ -113,11 +118,15 @@ BEHAVIOUR("pods/budget/refuses-evictions-until-it-is-changed") {
   StartReady(t, "p");
   MakeBudget(t, "b", Obj({{"minAvailable", 1}}));
   AwaitBudget(t, "b", 1, 0);
+  t.Cite("47b5cd1b42 590ca792f0 6491ad43dd 91375c4598 c4ce4e05a1");
   t.Once([&] { ExpectRefusal(t, "p"); });
   t.Expect(!IsTerminating(t.MustGet(kPods, "p")), "the pod stays");
+  t.Cite("590ca792f0 91375c4598 c4ce4e05a1");
   ChangeBudget(t, "b", Obj({{"minAvailable", 0}}));
   AwaitBudget(t, "b", 1, 1);
+  t.Cite("2092364a39 590ca792f0 91375c4598 a279bd6d3e c4ce4e05a1 d99f4fa9e3");
   MustEvict(t, "p");
+  t.Cite("06514f3988 09523df266 2092364a39 590ca792f0 91375c4598 a279bd6d3e c4ce4e05a1");
   t.EventuallyGone(kPods, "p");
 }
 
@@ -126,6 +135,7 @@ BEHAVIOUR("pods/budget/counts-each-eviction-at-once") {
   for (const char* name : {"a", "b", "c"}) StartReady(t, name);
   MakeBudget(t, "b", Obj({{"minAvailable", 2}}));
   AwaitBudget(t, "b", 3, 1);
+  t.Cite("b1a41e3924");
   t.Once([&] {
     WhileAway(t, kControllers, [&] {
       MustEvict(t, "a");
@@ -182,8 +192,11 @@ BEHAVIOUR("pods/budget/lets-unready-pods-go-while-enough-are-ready") {
   StartReady(t, "ready");
   StartUnready(t, "unready");
   MakeBudget(t, "b", Obj({{"minAvailable", 1}}));
+  t.Cite("fbda66b213");
   AwaitBudget(t, "b", 1, 0);
+  t.Cite("3d868e3924");
   t.Once([&] { ExpectRefusal(t, "ready"); });
+  t.Cite("81f65d5301 8d9edf175b");
   MustEvict(t, "unready");
   t.EventuallyGone(kPods, "unready");
 }
@@ -193,8 +206,11 @@ BEHAVIOUR("pods/budget/may-always-let-unready-pods-go") {
   StartUnready(t, "p");
   MakeBudget(t, "b", Obj({{"minAvailable", 1}}));
   AwaitBudget(t, "b", 0, 0);
+  t.Cite("6c09f1095b 80350158f7 81f65d5301 8d9edf175b");
   t.Once([&] { ExpectRefusal(t, "p"); });
+  t.EndCitation();
   ChangeBudget(t, "b", Obj({{"unhealthyPodEvictionPolicy", "AlwaysAllow"}}));
+  t.Cite("80350158f7");
   MustEvict(t, "p");
   t.EventuallyGone(kPods, "p");
 }
@@ -204,6 +220,7 @@ BEHAVIOUR("pods/eviction/fails-with-two-budgets") {
   StartReady(t, "p");
   for (const char* name : {"a", "b"}) MakeBudget(t, name, Obj({{"minAvailable", 0}}));
   for (const char* name : {"a", "b"}) AwaitBudget(t, name, 1, 1);
+  t.Cite("6955bebbad");
   t.Once([&] { t.ExpectError(Evict(t, "p"), 500, "", "more than one PodDisruptionBudget"); });
 }
 
@@ -215,6 +232,7 @@ BEHAVIOUR("pods/eviction/deletes-with-options-and-a-reason") {
   t.Must(Evict(t, "p", Obj({{"gracePeriodSeconds", 77}})), "evict the pod");
   const Value pod = t.MustGet(kPods, "p");
   t.ExpectEq(pod["metadata"]["deletionGracePeriodSeconds"], 77, "deletionGracePeriodSeconds");
+  t.Cite("75de60b93c f393503b1a");
   t.ExpectEq(ConditionOf(pod, "DisruptionTarget")["status"], "True", "the condition DisruptionTarget");
   t.ExpectEq(ConditionOf(pod, "DisruptionTarget")["reason"], "EvictionByEvictionAPI", "its reason");
 }
@@ -284,6 +302,7 @@ BEHAVIOUR("nodes/drain/keeps-enough-pods-ready") {
     AwaitBudget(t, "b", 6, 1);
   });
   Cordon(t, node, false);
+  t.Cite("6491ad43dd");
   const size_t least = LeastReady(pods->events(), 6);
   t.Expect(least >= 5, "at least 5 pods were ready all the time, not " + std::to_string(least));
 }

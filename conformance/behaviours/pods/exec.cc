@@ -35,10 +35,12 @@ BEHAVIOUR("pods/ephemeral/runs-once-beside-the-others") {
   StartPod(t, {"c"});
   const Value added = Arr({Container("look", {"exit", "3"})});
   const Value patch = Obj({{"spec", Obj({{"ephemeralContainers", added}})}});
+  t.Cite("21f412b3bb 6c6b3e3287 7dd50492ca 80f6be6022 9c3f6ba254 b38a2526b6 c3b9da3670 c495ff85ba");
   t.Must(t.Patch(kPods, "p", client::PatchType::kStrategic, patch, "ephemeralcontainers"), "add a container");
   const auto state = [](const Value& pod) { return pod["status"]["ephemeralContainerStatuses"][0]; };
   t.EventuallyObject(kPods, "p", "the exit code of the new container is reported",
                      [&](const Value& pod) { return state(pod)["state"]["terminated"]["exitCode"].AsInt() == 3; });
+  t.Cite("e6bb7d02a9");
   t.Always(
       "it is not restarted, and the pod runs",
       [&] {
@@ -46,9 +48,11 @@ BEHAVIOUR("pods/ephemeral/runs-once-beside-the-others") {
         return state(pod)["restartCount"].AsInt() == 0 && HasPhase(pod, "Running") && IsReady(pod);
       },
       2s);
+  t.EndCitation();
   t.Step("add another one");
   const Value more = Obj({{"spec", Obj({{"ephemeralContainers", Arr({Container("again", {"exit", "4"})})}})}});
   t.Must(t.Patch(kPods, "p", client::PatchType::kStrategic, more, "ephemeralcontainers"), "add a container");
+  t.Cite("37d123ec28");
   t.EventuallyObject(kPods, "p", "both exit codes are reported", [&](const Value& pod) {
     int64_t sum = 0;
     for (const Value& each : pod["status"]["ephemeralContainerStatuses"].items())
@@ -94,6 +98,7 @@ BEHAVIOUR("pods/exec/needs-permission-of-its-own") {
 
 BEHAVIOUR("pods/metrics/tell-what-each-container-uses") {
   StartPod(t, {"a", "b"});
+  t.Cite("3ca8794787 802d1a4d7e");
   // Two measurements make one, and some clusters measure once a minute.
   const Value metrics = t.EventuallyObject(
       kPodMetrics, "p", "both containers are measured",

@@ -38,14 +38,19 @@ BEHAVIOUR("pods/hooks/run-after-the-start-and-before-the-end") {
         Obj({{"postStart", hook(address, name + "-start")}, {"preStop", hook(address, name + "-stop")}});
     t.MustCreate(kPods, PodOf(name, {Container("c").With("lifecycle", hooks)}));
   }
+  t.Cite("5ec82497fa 77a4adaca3 7b72b6b2d7 c45a9acd06");
   for (const auto& [name, hook] : ways) {
+    t.Cite("44f8421ab8 5ec82497fa 6385972439 77a4adaca3 7b72b6b2d7 95cfecb3e4 c45a9acd06 ccc78fae6f");
     AwaitReadyPod(t, name);
     t.Expect(Ran(t, name + "-start"), "the postStart hook has run: " + name);
+    t.Cite("5ec82497fa 6385972439 77a4adaca3 7b72b6b2d7 c45a9acd06 ccc78fae6f");
     t.Expect(!Ran(t, name + "-stop"), "the preStop hook has not run yet: " + name);
     t.Step("delete the pod");
+    t.Cite("5ec82497fa 6385972439 77a4adaca3 7b72b6b2d7 c45a9acd06 ccc78fae6f d7aa262482 dc0c0ac834");
     t.MustDelete(kPods, name);
     t.EventuallyGone(kPods, name, 60s);
     t.Expect(Ran(t, name + "-stop"), "the preStop hook has run: " + name);
+    t.Cite("5ec82497fa 77a4adaca3 7b72b6b2d7 c45a9acd06");
   }
 }
 

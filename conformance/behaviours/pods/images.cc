@@ -54,12 +54,16 @@ BEHAVIOUR("pods/image/status-says-why-it-is-missing") {
   t.KeepContainersAlive();
   const std::string image = MissingImage();
   t.MustCreate(kPods, PodOf("p", {Container("c").With("image", image)}));
+  t.Cite("599cc655a4");
   const Value pod = t.EventuallyObject(kPods, "p", "it waits to try again", [](const Value& p) {
     return WaitingOf(p)["reason"].AsString() == "ImagePullBackOff";
   });
+  t.EndCitation();
   const std::string message = WaitingOf(pod)["message"].str();
+  t.Cite("d283d73bbe");
   t.Expect(message.find(image) != std::string::npos, "its status names the image: " + message);
   t.ExpectSays(message, "ErrImagePull: ");
+  t.EndCitation();
   AwaitEvent(t, pod, "Failed", image);
 }
 
@@ -67,6 +71,7 @@ BEHAVIOUR("pods/image/present-is-not-pulled") {
   NeedOwnPullPolicy(t);
   t.KeepContainersAlive();
   t.MustCreate(kPods, WhereTheImageIs(t, Pod("p")));
+  t.Cite("32a854f2f6");
   const Value pod = AwaitReadyPod(t, "p");
   AwaitEvent(t, pod, "Started");  // the last of them
   t.ExpectEq(EventsAbout(t, pod, "Pulling").size(), size_t{0}, "events of reason Pulling");
@@ -80,6 +85,7 @@ BEHAVIOUR("pods/image/always-is-pulled-again") {
   // Source: MustAttemptImagePull in pkg/kubelet/images/pullmanager.
   const Value container = Container("c").With("image", QualifiedImage()).With("imagePullPolicy", "Always");
   t.MustCreate(kPods, WhereTheImageIs(t, PodOf("p", {container})));
+  t.Cite("f91dd204e3");
   // Whether it succeeds is not asked: the image may have come to its node in another way.
   AwaitEvent(t, t.MustGet(kPods, "p"), "Pulling");
 }
@@ -144,6 +150,7 @@ BEHAVIOUR("pods/image/a-new-one-restarts-sidecars-and-no-init-containers") {
   AwaitReadyPod(t, "p");
   SetImage(t, "p", "initContainers", "first");
   SetImage(t, "p", "initContainers", "side");
+  t.Cite("3cfe6ac2e8 451531f820 8fb1e83903 c7f5ff0770");
   const Value pod = AwaitRestart(t, "p", "side");
   t.ExpectEq(RestartsOf(pod, "first"), int64_t{0}, "restarts of the init container");
   t.ExpectEq(RestartsOf(pod, "c"), int64_t{0}, "restarts of the main container");

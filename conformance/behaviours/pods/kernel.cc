@@ -31,7 +31,9 @@ Value WithSetting(const Value& pod, const char* name, const char* value) {
 BEHAVIOUR("pods/kernel/settings-are-the-pods-own") {
   const Value plain = Reader("other", "/proc/sys/net/ipv4/tcp_fin_timeout");
   const Value own = WithSetting(Reader("p", "/proc/sys/net/ipv4/tcp_fin_timeout"), "net.ipv4.tcp_fin_timeout", "17");
+  t.Cite("112aaa6cd5 1f3e24fdd9 3a96818fc8 7c85f267ab e4068870e8");
   t.ExpectEq(FoundBy(t, own), "17", "the setting in the pod");
+  t.Cite("3a96818fc8");
   t.Step("a pod without the setting");
   t.MustCreate(kPods, plain);
   const Value ended = t.EventuallyObject(kPods, "other", "it has ended", [](const Value& pod) {
@@ -42,16 +44,22 @@ BEHAVIOUR("pods/kernel/settings-are-the-pods-own") {
 
 BEHAVIOUR("pods/kernel/settings-that-reach-others-are-refused") {
   t.KeepContainersAlive();
+  t.Cite("f1af024711");
   t.MustCreate(kPods, WithSetting(PodOf("p", {Container("c", {"sleep"})}), "kernel.msgmax", "65536"));
+  t.Cite("d78025b1ea");
   const Value failed = AwaitPhase(t, "p", "Failed");
   t.ExpectEq(failed["status"]["reason"], "SysctlForbidden", "status.reason");
 }
 
 BEHAVIOUR("pods/kernel/host-name-can-be-the-full-one") {
   const Value named = Reader("p", "/proc/sys/kernel/hostname").With({"spec", "subdomain"}, "nest");
+  t.Cite("9443005bb3 9595f134ec 9c9e3d4502 c8cf1168bc df2d40462e e2a0b531b2");
   t.ExpectEq(FoundBy(t, named), "p", "the host name");
+  t.Cite("9443005bb3");
   const Value full = named.With({"metadata", "name"}, "q").With({"spec", "setHostnameAsFQDN"}, true);
+  t.Cite("9443005bb3 cdc1bb5ba8");
   const std::string name = FoundBy(t, full);
+  t.Cite("19a61b8f57 9443005bb3 cdc1bb5ba8 d8ee55eb34 db79d85d79");
   t.Expect(name.starts_with("q.nest." + t.ns() + ".svc."), "the host name is the full one, not " + name);
 }
 
@@ -68,6 +76,7 @@ BEHAVIOUR("pods/kernel/sure-pods-go-last-when-memory-runs-out") {
   const int64_t sure = score("sure", "32Mi", "32Mi");
   const int64_t asking = score("asking", "32Mi", nullptr);
   const int64_t free = score("free", nullptr, nullptr);
+  t.Cite("4bc8ce5270");
   t.Expect(sure < asking, "the pod with a request equal to its limit (" + std::to_string(sure) +
                               ") is killed after the one with a lower request (" + std::to_string(asking) + ")");
   t.Expect(asking < free, "and that one after the one without a request (" + std::to_string(free) + ")");
@@ -81,6 +90,7 @@ BEHAVIOUR("pods/volumes/belong-to-the-group-that-the-pod-says") {
   const Value pod = WithPolicy(PodOf("p", {container}), "Never")
                         .With({"spec", "volumes"}, Arr({Obj({{"name", "v"}, {"secret", secret}})}))
                         .With({"spec", "securityContext"}, Obj({{"runAsUser", 1000}, {"fsGroup", 2000}}));
+  t.Cite("54395916ee");
   t.ExpectEq(FoundBy(t, pod), "abc", "what another user than root reads in the volume");
 }
 

@@ -24,6 +24,7 @@ BEHAVIOUR("pods/last-words/are-in-the-file-that-the-pod-names") {
         .With("terminationMessagePath", "/dev/last-words")
         .With("securityContext", user);
   };
+  t.Cite("6d46f052b0 aed7b52d7f ea1028adf1 f4e6a97824 ffb7a38691");
   t.ExpectEq(LastWords(t, writer("/dev/last-words"), "Succeeded"), "done", "the message of a program without root");
   t.ExpectEq(LastWords(t, writer("/dev/shm/last-words"), "Succeeded"), "", "the message of one that wrote elsewhere");
 }
@@ -32,10 +33,14 @@ BEHAVIOUR("pods/last-words/are-the-end-of-the-log-after-a-failure") {
   const auto asking = [](const std::vector<std::string>& args) {
     return Container("c", args).With("terminationMessagePolicy", "FallbackToLogsOnError");
   };
+  t.Cite("157b8f9f42");
   const std::string failed = LastWords(t, asking({"sh", "-c", "echo done; exit 1"}), "Failed");
+  t.Cite("157b8f9f42 74371f2e28");
   t.Expect(failed.starts_with("done"), "it is what the program printed, not '" + failed + "'");
   t.ExpectEq(LastWords(t, asking({"sh", "-c", "echo done; exit 0"}), "Succeeded"), "", "without a failure");
+  t.Cite("74371f2e28");
   t.ExpectEq(LastWords(t, asking({"write", "/dev/termination-log", "done"}), "Succeeded"), "done", "with a file");
+  t.Cite("073cc8e85d");
   t.ExpectEq(LastWords(t, Container("c", {"sh", "-c", "echo done; exit 1"}), "Failed"), "", "without being asked for");
 }
 

@@ -16,12 +16,16 @@ BEHAVIOUR("pods/limits/memory-ends-a-container") {
   if (IsRemote(t) && api::Quantity::OrZero(limit) > api::Quantity::FromInt(200'000'000)) {
     t.NotApplicable("admission raises the memory limit of the test's pod to " + limit.str());
   }
+  t.Cite("4702cde645 5223df7e50 62e0b251ae 7030f893af 84622b75ef 9d42c312f3 a9dc55a191");
   const Value pod = t.EventuallyObject(
       kPods, "p", "the greedy container has ended",
       [](const Value& now) { return StatusOf(now, "greedy")["state"].Has("terminated"); }, 60s);
   const Value& end = StatusOf(pod, "greedy")["state"]["terminated"];
+  t.Cite("0361798028 4702cde645 5223df7e50 62e0b251ae 7030f893af 84622b75ef 9d42c312f3 a9dc55a191");
   t.ExpectEq(end["reason"], "OOMKilled", "reason");
+  t.Cite("4702cde645 5223df7e50 62e0b251ae 7030f893af 84622b75ef 9d42c312f3 a9dc55a191");
   t.ExpectEq(end["exitCode"], 137, "exit code");
+  t.EndCitation();
   t.Expect(StatusOf(t.MustGet(kPods, "p"), "modest")["state"].Has("running"), "the other container runs");
 }
 

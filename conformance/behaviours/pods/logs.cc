@@ -36,7 +36,9 @@ BEHAVIOUR("pods/logs/are-what-a-container-wrote") {
   const std::string line = "echo one; echo two; echo three; sleep infinity";
   t.MustCreate(kPods, PodOf("p", {Container("c", {"sh", "-c", line})}));
   AwaitReadyPod(t, "p");
+  t.Cite("41346493e1 b97aea7574 f6dc7356d6 fee5709932");
   t.Eventually("the log has what it wrote", [&] { return LogOf(t, "container=c") == "one\ntwo\nthree\n"; });
+  t.EndCitation();
   t.ExpectEq(LogOf(t, "tailLines=2"), "two\nthree\n", "its last two lines");
   t.ExpectEq(LogOf(t, "limitBytes=5"), "one\nt", "its first five bytes");
   t.ExpectEq(LogOf(t, "sinceSeconds=3600"), "one\ntwo\nthree\n", "what it wrote within an hour");
@@ -66,6 +68,7 @@ BEHAVIOUR("pods/logs/of-the-run-before") {
   const Exchange none = ReadOwnLog(t, "first", "previous=true");
   t.ExpectEq(none.status, 400, "the response for the run before the first");
   t.ExpectSays(none.text, "previous terminated container");
+  t.Cite("e31b9ee4ba eb76e3de90");
   t.Eventually("after a restart there are two logs, the first one older", [&] {
     if (RestartsOf(t.MustGet(kPods, "p"), "c") == 0) return false;
     const std::string before = LogOf(t, "previous=true&timestamps=true");
@@ -82,9 +85,11 @@ BEHAVIOUR("pods/logs/are-of-one-container") {
   AwaitReadyPod(t, "p");
   const Value patch = Obj({{"spec", Obj({{"ephemeralContainers", Arr({Speaker("look", stay)})}})}});
   t.Must(t.Patch(kPods, "p", client::PatchType::kStrategic, patch, "ephemeralcontainers"), "add a container");
+  t.Cite("c10b360bb4 c39ead6608");
   for (const std::string name : {"first", "a", "b", "look"}) {
     t.Eventually("the log of " + name + " is its own", [&] { return LogOf(t, "container=" + name) == name + "\n"; });
   }
+  t.EndCitation();
   const Exchange any = ReadLog(t, "p");
   const std::string message = any.body["message"].str();
   t.ExpectEq(any.status, 400, "the answer to a request that names no container");
@@ -119,6 +124,7 @@ BEHAVIOUR("pods/logs/are-among-the-logs-of-their-node") {
   const Value pod = AwaitPhase(t, "p", "Succeeded");
   std::string path = "/api/v1/nodes/" + pod["spec"]["nodeName"].str() + "/proxy/logs/";
   const std::string entries[] = {"pods/", t.ns() + "_p_" + UidOf(pod) + "/", "c/", "0.log", "stdout F hello"};
+  t.Cite("1d877e4bb9");
   for (const std::string& entry : entries) {
     t.Eventually(path + " has " + entry,
                  [&] { return Send(t, "GET", path, {.accept = "*/*"}).text.find(entry) != std::string::npos; });

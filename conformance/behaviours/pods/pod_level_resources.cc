@@ -50,6 +50,7 @@ BEHAVIOUR("pods/resources/pod-level-defaults-come-from-the-containers") {
        R"({"limits": {"cpu": "90m", "hugepages-2Mi": "2Mi"}, "requests": {"cpu": "40m", "hugepages-2Mi": "2Mi"}})"}};
   const Value first =
       Container("a").With("resources", Json(R"({"requests": {"cpu": "10m"}, "limits": {"cpu": "20m"}})"));
+  t.Cite("0c2436e912 17b6e1be32 2e691416de 93b1d707c0 9c94b0c295 d3e5ebbced f6654e6ac6");
   for (const auto& each : cases) {
     const Value pod = WithPodLevel(PodOf("p", {first, Container("b").With("resources", Json(each.second))}), each.pod);
     const Value made = t.Must(t.Create(kPods, pod, {.dry_run = true}), "create the pod");
@@ -69,6 +70,7 @@ BEHAVIOUR("pods/limits/pod-level-memory-is-shared") {
     };
     return is_killed("a") || is_killed("b");
   };
+  t.Cite("0728a56d35 b5894fe742");
   t.EventuallyObject(kPods, "p", "one of the containers is killed", has_lost_one, 60s);
 }
 
@@ -101,7 +103,9 @@ BEHAVIOUR("pods/resize/pod-level-resources-are-applied") {
     const auto is_done = [&](const Value& now) {
       return HasItsPodLevelResources(now) && RestartsOf(now, "inheriting") == step.restarts;
     };
+    t.Cite("00bca75537 d6fb0e598b");
     const Value pod = t.EventuallyObject(kPods, "p", "the resize is complete", is_done, 120s);
+    t.EndCitation();
     t.ExpectEq(RestartsOf(pod, "limited"), 0, "restarts of the container with its own limit");
   }
 }

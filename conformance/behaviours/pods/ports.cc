@@ -33,6 +33,7 @@ BEHAVIOUR("pods/host-port/leads-to-the-pod") {
   Serve(t, "server", Obj({{"hostPort", port}}));
   // The node may hear of the pod a moment later than we.
   t.MustCreate(kPods, WithPolicy(Asker(t, "client", "server", port), "OnFailure"));
+  t.Cite("10b3b3b00f 5ad0d68131");
   const Value client = AwaitPhase(t, "client", "Succeeded");
   t.ExpectEq(StatusOf(client, "c")["state"]["terminated"]["message"], "200\nserver\n", "the response at the host port");
 }

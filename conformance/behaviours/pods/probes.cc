@@ -14,6 +14,7 @@ BEHAVIOUR("pods/probes/readiness-failure-keeps-it-unready") {
   t.EventuallyObject(kPods, "p", "the container runs",
                      [](const Value& p) { return StatusOf(p, "c")["state"].Has("running"); });
   if (!InjectedSidecars().ordinary.empty()) AwaitPhase(t, "p", "Running");
+  t.Cite("089585c25f dd40d9e4c4 e363161c62");
   t.Always(
       "the pod runs unready",
       [&] {
@@ -21,8 +22,10 @@ BEHAVIOUR("pods/probes/readiness-failure-keeps-it-unready") {
         return HasPhase(pod, "Running") && HasCondition(pod, "Ready", "False") && RestartsOf(pod, "c") == 0;
       },
       3s);
+  t.EndCitation();
   Value pod = t.MustGet(kPods, "p");
   t.ExpectEq(ConditionOf(pod, "Ready")["reason"], "ContainersNotReady", "reason of Ready");
+  t.Cite("a6e0d2e5b6");
   t.ExpectEq(StatusOf(pod, "c")["ready"], false, "the container's ready");
 }
 
@@ -30,11 +33,13 @@ BEHAVIOUR("pods/probes/readiness-success-makes-it-ready") {
   t.KeepContainersAlive();
   Value pod = WithProbe(Pod("p"), "readinessProbe", "true", 1);
   Value delayed = pod["spec"]["containers"][0].With({"readinessProbe", "initialDelaySeconds"}, 2);
+  t.Cite("a6e0d2e5b6");
   // Both times are the node's, whose clock must not be set between them.
   t.Once([&] {
     t.MustCreate(kPods, pod.With({"spec", "containers"}, Arr({delayed})));
     pod = AwaitReadyPod(t, "p");
   });
+  t.Cite("40a8e422b8");
   int64_t waited = SecondsBetween(StatusOf(pod, "c")["state"]["running"]["startedAt"],
                                   ConditionOf(pod, "Ready")["lastTransitionTime"]);
   t.Expect(waited >= 1, "ready not before initialDelaySeconds have passed, but after " + std::to_string(waited) + " s");
@@ -44,27 +49,38 @@ BEHAVIOUR("pods/probes/readiness-gates-need-their-condition") {
   t.KeepContainersAlive();
   Value gates = Arr({Obj({{"conditionType", "kubeproof.test/gate"}})});
   t.MustCreate(kPods, Pod("p").With({"spec", "readinessGates"}, gates));
+  t.Cite("232714610f fc66dd2c4d");
   Value pod = t.EventuallyObject(kPods, "p", "its containers are ready",
                                  [](const Value& p) { return HasCondition(p, "ContainersReady", "True"); });
+  t.Cite("232714610f f212ab0efb fc66dd2c4d");
   t.ExpectEq(ConditionOf(pod, "Ready")["status"], "False", "Ready before the gate opens");
   t.ExpectEq(ConditionOf(pod, "Ready")["reason"], "ReadinessGatesNotReady", "its reason");
+  t.Cite("232714610f f212ab0efb");
   Value gate = Obj({{"type", "kubeproof.test/gate"}, {"status", "True"}});
+  t.Cite("189ab26334 232714610f f212ab0efb");
   t.Must(t.Patch(kPods, "p", client::PatchType::kStrategic, Obj({{"status", Obj({{"conditions", Arr({gate})}})}}),
                  "status"),
          "open the gate");
   pod = AwaitReadyPod(t, "p");
+  t.Cite("189ab26334 f212ab0efb");
   t.Expect(HasCondition(pod, "kubeproof.test/gate", "True"), "the gate's condition is still there");
+  t.EndCitation();
   t.Expect(ConditionOf(pod, "Ready")["reason"].empty(), "Ready no longer has a reason");
 }
 
 BEHAVIOUR("pods/probes/liveness-failure-restarts") {
   t.KeepContainersAlive();
   t.MustCreate(kPods, WithProbe(Pod("p"), "livenessProbe", "false", 2));
+  t.Cite(
+      "072b0d72ac 08e364eed8 62bbda6c47 6b88ca34f4 7b0a748cfa 7facca30cf 9797adfa7d a6b83147bd b40f5b7032 b6c1942a3b");
   Value pod = t.EventuallyObject(kPods, "p", "the container was restarted",
                                  [](const Value& p) { return RestartsOf(p, "c") >= 1; });
+  t.Cite("08e364eed8 62bbda6c47 6b88ca34f4 7b0a748cfa 7facca30cf 9797adfa7d b40f5b7032");
   AwaitEvent(t, pod, "Unhealthy");
   AwaitEvent(t, pod, "Killing");
+  t.Cite("08e364eed8 62bbda6c47 7b0a748cfa b40f5b7032");
   t.MustCreate(kPods, WithProbe(Pod("well"), "livenessProbe", "true", 1));
+  t.Cite("08e364eed8 364726af55 62bbda6c47 7b0a748cfa b40f5b7032");
   AwaitReadyPod(t, "well");
   t.Sleep(2s);
   t.ExpectEq(RestartsOf(t.MustGet(kPods, "well"), "c"), int64_t{0}, "restarts of a container that is alive");
@@ -84,12 +100,15 @@ BEHAVIOUR("pods/probes/liveness-asks-in-each-way") {
   for (const char* name : {"bad-port", "bad-call"}) {
     t.EventuallyObject(kPods, name, "it was restarted", [](const Value& pod) { return RestartsOf(pod, "c") >= 1; });
   }
+  t.Cite("02c68f1c9a 8140097ae0 b83602e88f fbf200c697");
   int64_t restarts = 0;
+  t.Cite("02c68f1c9a 57a0e627c0 8140097ae0 922028222b b83602e88f fbf200c697");
   t.EventuallyObject(kPods, "bad-page", "it was restarted twice", [&](const Value& pod) {
     t.Expect(RestartsOf(pod, "c") >= restarts, "the number of restarts never falls");
     restarts = RestartsOf(pod, "c");
     return restarts >= 2;
   });
+  t.Cite("02c68f1c9a 57a0e627c0 8140097ae0 922028222b fbf200c697");
   for (const char* name : {"good-page", "good-port"}) {
     t.ExpectEq(RestartsOf(AwaitReadyPod(t, name), "c"), int64_t{0}, std::string("restarts of ") + name);
   }
@@ -99,6 +118,7 @@ BEHAVIOUR("pods/probes/liveness-failure-ends-a-pod-that-never-restarts") {
   t.KeepContainersAlive();
   t.MustCreate(kPods, WithPolicy(WithProbe(Pod("p", Value(), {"stubborn"}), "livenessProbe", "false", 1), "Never")
                           .With({"spec", "terminationGracePeriodSeconds"}, 1));
+  t.Cite("1e0dbc89cc 602f43b381 9797adfa7d d84fb5662e");
   Value pod = AwaitPhase(t, "p", "Failed");
   t.ExpectEq(StatusOf(pod, "c")["state"]["terminated"]["exitCode"], 137, "exit code of a container that was killed");
 }
@@ -109,6 +129,7 @@ BEHAVIOUR("pods/probes/startup-holds-the-others-back") {
   t.MustCreate(kPods, pod);
   t.EventuallyObject(kPods, "p", "the container runs",
                      [](const Value& p) { return StatusOf(p, "c")["state"].Has("running"); });
+  t.Cite("00a2f92fc0 58d110a628 5ca1902a26");
   t.Always(
       "not started, not ready, not restarted",
       [&] {
@@ -121,6 +142,7 @@ BEHAVIOUR("pods/probes/startup-holds-the-others-back") {
 BEHAVIOUR("pods/probes/startup-failure-restarts") {
   t.KeepContainersAlive();
   t.MustCreate(kPods, WithProbe(Pod("p"), "startupProbe", "false", 2));
+  t.Cite("fe29a76402");
   t.EventuallyObject(kPods, "p", "the container was restarted", [](const Value& p) { return RestartsOf(p, "c") >= 1; });
 }
 
@@ -133,8 +155,10 @@ BEHAVIOUR("pods/probes/redirects-are-followed-on-the-same-host") {
   };
   const Value near = t.MustCreate(kPods, sent_on("near", "/status/404"));
   const Value far = t.MustCreate(kPods, sent_on("far", "http://0.0.0.0/"));
+  t.Cite("0cb11f15db fc2511cbbe");
   AwaitReadyPod(t, "far");
   AwaitEvent(t, far, "ProbeWarning");
+  t.Cite("0cb11f15db b83602e88f");
   AwaitEvent(t, near, "Unhealthy", "404");
   t.Expect(!IsReady(t.MustGet(kPods, "near")),
            "the page that the probe is sent to is missing, so the pod is not ready");
@@ -142,6 +166,7 @@ BEHAVIOUR("pods/probes/redirects-are-followed-on-the-same-host") {
 
 BEHAVIOUR("pods/probes/success-threshold-of-liveness-is-one") {
   t.KeepContainersAlive();
+  t.Cite("203c5164b7 d8a52201f8");
   for (const char* kind : {"livenessProbe", "startupProbe"}) {
     Value pod = WithProbe(IdlePod("p"), kind, "true", 1);
     Value container = pod["spec"]["containers"][0].With({kind, "successThreshold"}, 2);
@@ -160,6 +185,7 @@ BEHAVIOUR("pods/probes/grpc-asks-for-health") {
   };
   server("serving", "--status=1");
   server("not-serving", "--status=2");
+  t.Cite("1aacc015cf 57ee8d5381 7858a30ac2 e7586fa966");
   const Value restarted = t.EventuallyObject(kPods, "not-serving", "it was restarted",
                                              [](const Value& pod) { return RestartsOf(pod, "c") >= 1; });
   const Value& end = StatusOf(restarted, "c")["lastState"]["terminated"];
@@ -176,6 +202,7 @@ BEHAVIOUR("pods/probes/a-failure-resets-the-count-of-successes") {
                            {"timeoutSeconds", 10},
                            {"successThreshold", 30},
                            {"failureThreshold", 1}});
+  t.Cite("84fd6e5cbe 9349071eb3");
   t.Once([&] {
     const Value pod =
         t.MustCreate(kPods, PodOf("p", {Container("c", {"http", "--port=8080"}).With("readinessProbe", probe)}));
@@ -195,6 +222,7 @@ BEHAVIOUR("pods/probes/a-failure-resets-the-count-of-successes") {
       t.Inconclusive("the requests were too slow to count the probes");
     t.Expect(!ready, "the successes before the failure do not count");
   });
+  t.Cite("400447281b 84fd6e5cbe 9349071eb3 e363161c62");
   t.EventuallyObject(kPods, "p", "it is ready", IsReady, 120s);
 }
 
@@ -210,6 +238,7 @@ BEHAVIOUR("pods/probes/a-readiness-gate-can-close-again") {
                    "status"),
            "set the gate's condition to " + status);
   };
+  t.Cite("652c123b5f dd40d9e4c4");
   for (const char* status : {"Unknown", "False"}) {
     set_gate("True");
     AwaitReadyPod(t, "p");
@@ -225,8 +254,10 @@ BEHAVIOUR("pods/probes/startup-success-is-not-readiness") {
   const Value pod = WithProbe(WithProbe(Pod("p"), "startupProbe", "true", 1000), "readinessProbe", "false", 1);
   const Value delayed = pod["spec"]["containers"][0].With({"readinessProbe", "initialDelaySeconds"}, 3600);
   t.MustCreate(kPods, pod.With({"spec", "containers"}, Arr({delayed})));
+  t.Cite("00a2f92fc0 5ca1902a26");
   t.EventuallyObject(kPods, "p", "the container has started",
                      [](const Value& now) { return StatusOf(now, "c")["started"].AsBool(); });
+  t.Cite("277730aed4");
   t.Always(
       "the container is not ready", [&] { return !StatusOf(t.MustGet(kPods, "p"), "c")["ready"].AsBool(); }, 2s);
 }

@@ -68,9 +68,12 @@ BEHAVIOUR("pods/resize/containers-run-on") {
   t.MustCreate(kPods, Resizable("p", "10m"));
   const Value before = AwaitReadyPod(t, "p");
   const Value wanted = Requests("20m", "24Mi");
+  t.Cite("db2bcbcd12 eb95cc9d27");
   const Value resized = Resize(t, "p", wanted);
   t.ExpectEq(ContainerOf(resized, "c")["resources"]["requests"], wanted["requests"], "spec of the pod");
+  t.Cite("1e70f02368 6be3f03833 6c7edebb46 a7037379e6 db2bcbcd12");
   const Value after = AwaitResources(t, "p", wanted);
+  t.Cite("1e70f02368 5f989f43d0 6c7edebb46 a7037379e6");
   t.ExpectEq(RestartsOf(after, "c"), 0, "restarts");
   t.ExpectEq(StatusOf(after, "c")["containerID"], StatusOf(before, "c")["containerID"], "containerID");
 }
@@ -83,8 +86,11 @@ BEHAVIOUR("pods/resize/containers-restart-that-ask-for-it") {
   t.MustCreate(kPods, PodOf("p", {container.With("resizePolicy", policy)}));
   AwaitReadyPod(t, "p");
   Resize(t, "p", Requests("20m", "16Mi"));
+  t.Cite("11f1f5e59c 5c8f5dd465 764bb5c58c 8c329e4eeb e11e0eff95");
   t.ExpectEq(RestartsOf(AwaitResources(t, "p", Requests("20m", "16Mi")), "c"), 0, "restarts for more CPU");
+  t.Cite("11f1f5e59c 5c8f5dd465 764bb5c58c 8c329e4eeb");
   Resize(t, "p", Requests("20m", "24Mi"));
+  t.Cite("11f1f5e59c 4461756dcc 5c8f5dd465 764bb5c58c 8c329e4eeb");
   t.ExpectEq(RestartsOf(AwaitResources(t, "p", Requests("20m", "24Mi")), "c"), 1, "restarts for more memory");
 }
 
@@ -99,11 +105,14 @@ BEHAVIOUR("pods/resize/too-much-for-the-node-is-infeasible") {
     AwaitResources(t, "p", Requests("10m", "16Mi"));
     return;
   }
+  t.Cite("daf3675a51");
   const Value pod = t.EventuallyObject(kPods, "p", "a condition says that it cannot be done", [](const Value& now) {
     return ConditionOf(now, kPending)["reason"].AsString() == "Infeasible";
   });
+  t.Cite("9b11582eb2");
   t.ExpectEq(StatusOf(pod, "c")["resources"]["requests"], Requests("10m", "16Mi")["requests"],
              "requests of the container");
+  t.EndCitation();
   t.Step("take it back");
   Resize(t, "p", Requests("10m", "16Mi"));
   AwaitResources(t, "p", Requests("10m", "16Mi"));
@@ -118,9 +127,12 @@ BEHAVIOUR("pods/resize/waits-for-room") {
   const std::string half = std::to_string(api::Quantity::OrZero(cpu).MilliValue() * 6 / 10) + "m";
   HoldCpu(t, "other", half, node);
   Resize(t, "p", Requests(half, "16Mi"));
+  t.Cite("25605d7717 2ad9b49c98 7e839219d5 d544f41e49");
   t.EventuallyObject(kPods, "p", "a condition says that it waits",
                      [](const Value& now) { return ConditionOf(now, kPending)["reason"].AsString() == "Deferred"; });
+  t.Cite("2ad9b49c98 d544f41e49");
   t.MustDelete(kPods, "other");
+  t.Cite("2ad9b49c98 d544f41e49 e53625c940");
   AwaitResources(t, "p", Requests(half, "16Mi"));
 }
 
@@ -146,6 +158,7 @@ BEHAVIOUR("pods/resize/deferred-ones-go-by-priority-and-age") {
                        [](const Value& now) { return ConditionOf(now, kPending)["reason"].AsString() == "Deferred"; });
     t.Sleep(1s);  // the precision of the condition's time
   }
+  t.Cite("9d50238d35 fb665dca71");
   for (const auto& [leaving, next] : {std::pair("holder", "important"), {"important", "older"}, {"older", "newer"}}) {
     t.MustDelete(kPods, leaving);
     AwaitResources(t, next, Requests(most, "16Mi"));
@@ -171,9 +184,12 @@ BEHAVIOUR("pods/resize/is-a-generation-of-the-pod") {
   t.KeepContainersAlive();
   t.ExpectEq(t.MustCreate(kPods, Resizable("p", "10m"))["metadata"]["generation"], 1, "generation of a new pod");
   t.ExpectEq(AwaitReadyPod(t, "p")["metadata"]["generation"], 1, "generation of a pod that runs");
+  t.Cite("0cf828c0df");
   t.ExpectEq(Resize(t, "p", Requests("20m", "16Mi"))["metadata"]["generation"], 2, "generation after the change");
+  t.Cite("188939ca51 573edb9a05");
   t.EventuallyObject(kPods, "p", "the status is of this generation",
                      [](const Value& now) { return now["status"]["observedGeneration"] == Value(2); });
+  t.EndCitation();
   const Value labelled =
       t.MustPatch(kPods, "p", PatchType::kMerge, Obj({{"metadata", Obj({{"labels", Obj({{"a", "b"}})}})}}));
   t.ExpectEq(labelled["metadata"]["generation"], 2, "generation after a change of labels");

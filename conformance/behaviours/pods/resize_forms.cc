@@ -52,10 +52,14 @@ BEHAVIOUR("pods/resize/changes-running-containers") {
   for (const auto& each : cases) containers.push_back(Sized(each.name, each.before));
   t.MustCreate(kPods, PodOf("p", {}).With({"spec", "containers"}, Value::Array(std::move(containers))));
   const Value before = AwaitReadyPod(t, "p");
+  t.Cite("fa8bbadc79");
   for (const auto& each : cases) t.Must(ResizeOf(t, each.name, each.after), std::string("resize ") + each.name);
+  t.Cite("63e52f227c 8057f688d5 fa8bbadc79");
   for (const auto& each : cases) AwaitSize(t, each.name, each.after);
+  t.Cite("63e52f227c");
   t.Must(ResizeOf(t, "tiny", cases[5].before), "take a resize back");
   const Value after = AwaitSize(t, "tiny", cases[5].before);
+  t.EndCitation();
   for (const auto& each : cases) {
     t.ExpectEq(StatusOf(after, each.name)["containerID"], StatusOf(before, each.name)["containerID"],
                std::string("the container that runs as ") + each.name);
@@ -80,6 +84,7 @@ BEHAVIOUR("pods/resize/replaces-the-resources-alone") {
     return t.Must(t.Get(kPods, "p", "resize"), "read it") == pod;
   });
   t.Step("a change that would make another class of service of it");
+  t.Cite("e95a0561d2");
   t.ExpectInvalid(ResizeOf(t, "c", R"({"limits": {"cpu": "30m", "memory": "30Mi"}})"), "spec",
                   "Pod QOS Class may not change");
 }

@@ -34,6 +34,7 @@ std::string ResolvConf(Context& t, const Value& spec) { return FileOf(t, "/etc/r
 
 BEHAVIOUR("pods/dns/searches-its-namespace-first") {
   const std::string file = ResolvConf(t, Obj({}));
+  t.Cite("3f0c5deb36");
   t.Expect(!Lines(file, "nameserver").empty(), "it names a server: " + file);
   const std::vector<std::string> searches = Lines(file, "search");
   t.ExpectEq(searches.size(), size_t{1}, "number of search lines in " + file);
@@ -44,7 +45,9 @@ BEHAVIOUR("pods/dns/searches-its-namespace-first") {
   const std::string domain =
       is_remote && first.starts_with(services) ? first.substr(services.size()) : std::string("cluster.local");
   const std::string wanted = services + domain + " svc." + domain + " " + domain;
+  t.Cite("141d8bcdfd 3f0c5deb36");
   t.Expect(searches[0].starts_with(wanted), "the search path begins with " + wanted + ", not " + searches[0]);
+  t.Cite("3f0c5deb36");
   t.Expect(Lines(file, "options") == std::vector<std::string>{"ndots:5"}, "names with up to 4 dots are searched for");
 }
 
@@ -56,6 +59,9 @@ BEHAVIOUR("pods/dns/none-has-what-the-pod-says") {
   const auto has_alone = [&](std::string_view keyword, const char* value) {
     return Lines(file, keyword) == std::vector<std::string>{value};
   };
+  t.Cite(
+      "0f90035e57 14e1b30b30 1e404ba18b 42d24f2156 82c4e6ac02 853a97d8d4 a50b726920 e66da46d6b e68fff6c79 eb7ebba61a "
+      "f55bb26718");
   t.Expect(
       has_alone("nameserver", "192.0.2.7") && has_alone("search", "corp.example") && has_alone("options", "ndots:2"),
       "the file has exactly the settings of the pod: " + file);
@@ -72,6 +78,7 @@ BEHAVIOUR("pods/dns/knows-itself-and-its-host-aliases") {
   t.Expect(file.find("127.0.0.1\tlocalhost\n") != std::string::npos, "it has localhost: " + file);
   const std::string address = t.MustGet(kPods, "p")["status"]["podIP"].str();
   t.Expect(file.find("\n" + address + "\tp\n") != std::string::npos, "it has the pod as " + address + ": " + file);
+  t.Cite("215a3bbc7b 2c790b0975 a2e41d3163 a4f0ffffd4 e382191864");
   t.Expect(file.find("\n192.0.2.7\ta.example\tb.example\n") != std::string::npos, "it has the aliases: " + file);
 }
 
@@ -88,8 +95,11 @@ BEHAVIOUR("pods/dns/hosts-file-is-managed-unless-mounted") {
   t.MustCreate(kPods, WithPolicy(pod.With({"spec", "volumes"}, Arr({volume})), "Never"));
   const Value ended = AwaitPhase(t, "p", "Succeeded");
   const auto words = [&](const char* name) { return StatusOf(ended, name)["state"]["terminated"]["message"].str(); };
+  t.Cite("55375eac8c 8e0b9af50b");
   t.Expect(words("plain").starts_with(managed), "the file is the kubelet's: " + words("plain"));
+  t.Cite("55375eac8c");
   t.ExpectEq(words("own"), own + "\n", "the file that the container mounts");
+  t.EndCitation();
   t.MustDelete(kPods, "p", {.grace_period_seconds = 0});
   t.EventuallyGone(kPods, "p");
   t.Step("a pod on the node's network");

@@ -11,6 +11,7 @@ using client::kPods;
 
 BEHAVIOUR("pods/restart/count-rises-with-the-next-container") {
   t.KeepContainersAlive();
+  t.Cite("a6b83147bd");
   t.Once([&] {
     t.MustCreate(kConfigMaps, Named("settings"));
     const Value source = Obj({{"configMapRef", Obj({{"name", "settings"}})}});

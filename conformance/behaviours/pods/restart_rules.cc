@@ -27,10 +27,13 @@ BEHAVIOUR("pods/restart/a-containers-own-policy-comes-first") {
   const Value succeeds = Container("succeeds", {"exit", "0", "--after=200ms"});
   t.MustCreate(kPods, WithPolicy(PodOf("never", {WithOwnPolicy(fails, "OnFailure"), succeeds}), "Never"));
   t.MustCreate(kPods, PodOf("always", {WithOwnPolicy(fails, "Never"), WithOwnPolicy(succeeds, "OnFailure")}));
+  t.Cite("4658c5f8eb a918c695db ac6dbab197 c2d04d71ae f32e6157b6");
   const Value pod = t.EventuallyObject(kPods, "never", "the container with OnFailure runs again",
                                        [](const Value& p) { return RestartsOf(p, "fails") >= 1; });
   t.ExpectEq(pod.At({"status", "phase"}), "Running", "phase while one restarts");
+  t.Cite("4658c5f8eb 7ebb0ef95a a918c695db ac6dbab197 c2d04d71ae f32e6157b6");
   t.ExpectEq(RestartsOf(pod, "succeeds"), int64_t{0}, "restarts of the container without its own policy");
+  t.Cite("4658c5f8eb a918c695db ac6dbab197 c2d04d71ae d904be455c f32e6157b6");
   const Value ended = AwaitPhase(t, "always", "Failed");
   for (const char* name : {"fails", "succeeds"}) {
     t.ExpectEq(RestartsOf(ended, name), int64_t{0}, "restarts of " + std::string(name));
@@ -46,16 +49,21 @@ BEHAVIOUR("pods/restart/rules-look-at-the-exit-code") {
     int code;
     bool restarts;
   };
+  t.Cite("05c494198a 1503ae7e8f 21fe0c5ded bf938fafb1 e9425cfe3f f4be61cfaf");
   for (const auto& [relation, code, restarts] :
        {Case{"In", 42, true}, Case{"In", 41, false}, Case{"NotIn", 41, true}, Case{"NotIn", 42, false}}) {
     const std::string name = (relation == std::string("In") ? "in-" : "not-in-") + std::to_string(code);
     t.Step("a rule for exit codes " + std::string(relation) + " " + std::to_string(code));
     t.MustCreate(kPods, WithPolicy(PodOf(name, {WithRule(ends, Rule("Restart", relation, code))}), "Never"));
+    t.Cite(
+        "05c494198a 1503ae7e8f 18582df829 21fe0c5ded 36c7c4913b 70edbe77d6 776e8d4f7d a918c695db bf938fafb1 e9425cfe3f "
+        "f4be61cfaf");
     if (restarts) {
       t.EventuallyObject(kPods, name, "it runs again", [](const Value& p) { return RestartsOf(p, "c") >= 1; });
     } else {
       t.ExpectEq(RestartsOf(AwaitPhase(t, name, "Failed"), "c"), int64_t{0}, "restarts");
     }
+    t.Cite("05c494198a 1503ae7e8f 21fe0c5ded bf938fafb1 e9425cfe3f f4be61cfaf");
   }
 }
 

@@ -24,15 +24,20 @@ BEHAVIOUR("pods/runtime/takes-over-what-its-class-says") {
                         .With({"spec", "runtimeClassName"}, name)
                         .With({"spec", "tolerations"}, Arr({of_both}));
   const Value spec = t.Must(t.Create(kPods, pod, dry), "create a pod")["spec"];
+  t.Cite("345240fa0a 8e9b8c52fb cc5f215f74 ffb584e348");
   t.ExpectEq(spec["overhead"], Json(R"({"cpu": "250m"})"), "overhead");
+  t.Cite("f4cffc238d");
   t.ExpectEq(spec["nodeSelector"], Json(R"({"disk": "fast", "runtime": "special"})"), "nodeSelector");
+  t.Cite("703494638d c2ed9df71a");
   for (const Value& wanted : {tolerated, of_both}) {
     int64_t times = 0;
     for (const Value& toleration : spec["tolerations"].items()) times += toleration == wanted ? 1 : 0;
     t.ExpectEq(times, int64_t{1}, "how often a toleration of the class is there");
   }
+  t.Cite("541bc8bb06");
   t.ExpectError(t.Create(kPods, pod.With({"spec", "nodeSelector", "runtime"}, "usual"), dry), 403, "Forbidden",
                 "runtime");
+  t.EndCitation();
   t.ExpectError(t.Create(kPods, pod.With({"spec", "overhead", "cpu"}, "1"), dry), 403, "Forbidden", "Overhead");
   t.Must(t.Create(kPods, pod.With({"spec", "overhead", "cpu"}, "0.25"), dry), "the same overhead in other units");
 }

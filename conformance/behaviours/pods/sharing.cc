@@ -26,9 +26,12 @@ BEHAVIOUR("pods/sharing/processes-of-a-pod") {
       WithPolicy(PodOf("apart", {Container("a", {"http", word}), Container("b", {"meet", word})}), "Never");
   t.MustCreate(kPods, pod);
   t.MustCreate(kPods, pod.With({"metadata", "name"}, "together").With({"spec", "shareProcessNamespace"}, true));
+  t.Cite("6b4b66dcdf 8cff7f6d56 c97150c4dd");
   t.EventuallyObject(kPods, "together", "one container sees the other's process",
                      [](const Value& p) { return HasSucceeded(p, "b"); });
+  t.Cite("8cff7f6d56");
   AwaitReadyPod(t, "apart");
+  t.Cite("8cff7f6d56 d8aeb03ad2 fd80870511");
   t.Always(
       "the container of the other pod does not see the process",
       [&] { return !HasSucceeded(t.MustGet(kPods, "apart"), "b"); }, 1s);
@@ -40,11 +43,13 @@ BEHAVIOUR("pods/sharing/processes-of-the-node") {
   t.MustCreate(kPods, PodOf("p", {Container("c", {"http", word})}));
   AwaitReadyPod(t, "p");
   t.MustCreate(kPods, Beside(t, PodOf("q", {Container("c", {"meet", word})}).With({"spec", "hostPID"}, true), "p"));
+  t.Cite("268527cf53");
   AwaitPhase(t, "q", "Succeeded");
 }
 
 BEHAVIOUR("pods/sharing/not-with-pod-and-node-at-once") {
   const Value pod = Pod("p").With({"spec", "hostPID"}, true).With({"spec", "shareProcessNamespace"}, true);
+  t.Cite("379c46e322");
   const auto refused = t.MustFail(t.Create(kPods, pod), 422, "Invalid");
   // Older releases name it as a part of securityContext.
   t.Expect(NamesField(refused, "spec.shareProcessNamespace") ||
@@ -66,9 +71,13 @@ BEHAVIOUR("pods/sharing/memory-of-the-node") {
   t.MustCreate(kPods, with_node(PodOf("p", {Container("c", {"hold", file, "text"})})));
   AwaitReadyPod(t, "p");
   t.MustCreate(kPods, with_node(Beside(t, PodOf("q", {Container("c", {"await", file, "text"})}), "p")));
+  t.Cite("d92b438678");
   AwaitPhase(t, "q", "Succeeded");
+  t.EndCitation();
   t.MustCreate(kPods, Beside(t, PodOf("r", {Container("c", {"tell", "cat", file})}), "p"));
+  t.Cite("6ece14bc93");
   AwaitPhase(t, "r", "Failed");
+  t.EndCitation();
   // So that the file goes, too.
   t.MustDelete(kPods, "p");
   t.EventuallyGone(kPods, "p");

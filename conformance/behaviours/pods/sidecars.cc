@@ -36,6 +36,7 @@ BEHAVIOUR("pods/sidecar/ends-after-what-started-later") {
       return !last.is_null();
     });
   });
+  t.Cite("0deca73a0c 35616c80dc 4b315d16e9");
   const auto end_of = [&](std::string_view name) { return StatusOf(last, name)["state"]["terminated"]["finishedAt"]; };
   const int64_t longer = SecondsBetween(end_of("app"), end_of("first"));
   t.Expect(longer >= 2, "the first sidecar runs until the second has ended, not " + std::to_string(longer) +
@@ -46,8 +47,10 @@ BEHAVIOUR("pods/sidecar/must-be-ready-too") {
   t.KeepContainersAlive();
   const Value probe = Obj({{"exec", Obj({{"command", Arr({"false"})}})}, {"periodSeconds", 1}});
   t.MustCreate(kPods, WithSidecars(PodOf("p", {Container("app")}), {Sidecar("side").With("readinessProbe", probe)}));
+  t.Cite("a3c382249c a3c4ee55c8");
   t.EventuallyObject(kPods, "p", "the other container is ready",
                      [](const Value& pod) { return StatusOf(pod, "app")["ready"].AsBool(); });
+  t.Cite("a3c382249c");
   t.Always("the pod is not", [&] { return HasCondition(t.MustGet(kPods, "p"), "Ready", "False"); });
 }
 

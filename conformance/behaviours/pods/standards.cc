@@ -77,7 +77,9 @@ void NeedCheckedRuntimeClass(Context& t, const Value& pod) {
 BEHAVIOUR("pods/standards/refuse-what-their-level-forbids") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kSecurity);
+  t.Cite("24a519459a 902761838d");
   t.Must(LabelNamespace(t, WithLatestVersion(t, "enforce", "baseline")), "label the namespace");
+  t.Cite("24a519459a 902761838d f03338a74f");
   t.Eventually("a privileged pod is refused at the level baseline", [&] {
     const auto made = t.Create(kPods, Privileged("p"), kDry);
     return !made.ok() && t.Says(made.error().message(), "\"baseline:");
@@ -85,13 +87,16 @@ BEHAVIOUR("pods/standards/refuse-what-their-level-forbids") {
   t.ExpectError(t.Create(kPods, Privileged("p"), kDry), 403, "Forbidden",
                 "violates PodSecurity \"baseline:latest\": privileged (container \"c\" must not set "
                 "securityContext.privileged=true)");
+  t.Cite("24a519459a 34f1228ce2 902761838d f03338a74f");
   t.Must(t.Create(kPods, PodWith("q", Obj({{"privileged", false}})), kDry), "create a pod that is not privileged");
+  t.Cite("24a519459a f03338a74f");
   t.Step("the restricted level wants more");
   t.Must(LabelNamespace(t, {{"enforce", "restricted"}}), "label the namespace");
   t.Eventually("a pod that says nothing is refused", [&] { return IsRefused(t, Pod("q")); });
   t.Must(
       t.Create(kPods, Careful("q").With({"spec", "securityContext", "seccompProfile", "type"}, "RuntimeDefault"), kDry),
       "create a careful pod");
+  t.Cite("24a519459a");
   t.Step("all pods are allowed again");
   // Without the label, the default of the cluster's PodSecurityConfiguration applies, which can be any level.
   t.Must(LabelNamespace(t, {{"enforce", IsRemote(t) ? Value("privileged") : Value()}}), "label the namespace");
@@ -137,6 +142,7 @@ BEHAVIOUR("pods/standards/warn-of-templates") {
 BEHAVIOUR("pods/standards/can-warn-only") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kSecurity);
+  t.Cite("902761838d");
   t.Must(LabelNamespace(t, WithLatestVersion(t, "warn", "baseline")), "label the namespace");
   std::string warnings;
   t.Eventually("the pod is accepted with a warning", [&] {

@@ -67,9 +67,13 @@ void AwaitComplaint(Context& t, const Manifest& manifest, std::string_view words
 BEHAVIOUR("pods/static/run-from-files") {
   Manifest file(t);
   file.Write(Pod("web"));
+  t.Cite("72c4c87a93 d352d5b6ae");
   const Value pod = AwaitReadyPod(t, MirrorName("web"));
+  t.Cite("af8c4eb980 d352d5b6ae");
   t.ExpectEq(pod["spec"]["nodeName"], kNode, "its node");
+  t.Cite("53126a2e7d 7eb53d11cb d352d5b6ae");
   t.Expect(!pod["metadata"]["annotations"]["kubernetes.io/config.mirror"].empty(), "it is marked as a mirror pod");
+  t.Cite("d352d5b6ae");
   t.ExpectEq(pod["metadata"]["ownerReferences"][0]["name"], kNode, "its owner");
 }
 
@@ -94,6 +98,7 @@ BEHAVIOUR("pods/static/outlive-their-mirrors") {
   file.Write(Pod("web"));
   const std::string name = MirrorName("web");
   const Value before = AwaitReadyPod(t, name);
+  t.Cite("fb2113bc70");
   t.MustDelete(kPods, name, {.grace_period_seconds = 0});
   const Value after = t.EventuallyObject(kPods, name, "the mirror pod is created again",
                                          [&](const Value& pod) { return IsReady(pod) && UidOf(pod) != UidOf(before); });

@@ -25,6 +25,7 @@ BEHAVIOUR("pods/deletion/of-a-pod-that-cannot-start-ends-in-failed") {
         [](const Value& now) { return StatusOf(now, "c")["state"].Has("waiting"); }, 60s);
     t.MustDelete(kPods, NameOf(pod));
   }
+  t.Cite("77e3f2c1f6 8bd526a7ca b5e5d2a2f9");
   for (const Value& pod : pods) {
     t.EventuallyGone(kPods, NameOf(pod), 180s);  // a kubelet waits two minutes for volumes
     const auto has_failed = [&](const WatchRecord& event) {

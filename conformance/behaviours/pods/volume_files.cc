@@ -93,6 +93,10 @@ BEHAVIOUR("pods/files/have-the-asked-modes") {
       add(FilesFrom(kind, projected, Arr({item})), Value(), "deep/a", "400");
     }
   }
+  t.Cite(
+      "03e893a157 1808825525 2096dd22f2 2a4a0e5d45 40fe689460 45c79c085f 47d9ffadbd 4e552a35db 549318badb 5a82508587 "
+      "698ce28608 6a7b49c75f 71a8592726 74dcdaca2e 8c529c4227 af2ead647b b0f9affb15 c448edf280 c881948eb7 dd606e3f26 "
+      "ea2c89fb60 f0122dd59f fb67bea32d ff67eda249 ffb226bb32");
   const std::string seen = Seen(t, Onlooker(volumes, command));
   for (const std::string& file : expected) {
     const size_t at = seen.find(file);
@@ -139,6 +143,7 @@ BEHAVIOUR("pods/files/in-scratch-volumes-keep-their-modes") {
   const Value reader = Container("c", {"tell", "cat", "/proc/mounts"}).With("volumeMounts", mounts);
   t.MustCreate(kPods, WithPolicy(PodOf("p", {reader}), "Never").With({"spec", "volumes"}, Arr({memory})));
   const std::string all = StatusOf(AwaitPhase(t, "p", "Succeeded"), "c")["state"]["terminated"]["message"].str();
+  t.Cite("44e54600d2 6469b6af7a");
   t.Expect(all.find(" /v tmpfs ") != std::string::npos, "it is a tmpfs: " + all);
 }
 
@@ -160,6 +165,7 @@ BEHAVIOUR("pods/files/come-from-many-objects-at-once") {
   for (const std::string& name : names) {
     t.MustCreate(kPods, WithPolicy(PodOf(name, {container}), "Never").With({"spec", "volumes"}, all));
   }
+  t.Cite("00bd3040ff 7b23f43308 b3d8dee6d6");
   for (const std::string& name : names) {
     const Value ended = AwaitPhase(t, name, "Succeeded");
     t.ExpectEq(StatusOf(ended, "c")["state"]["terminated"]["message"], "m0\nm49\n", "two of its files");
@@ -184,12 +190,15 @@ BEHAVIOUR("pods/files/are-for-other-users-too") {
     }
   }
   const Value user = Obj({{"runAsUser", 1000}, {"fsGroup", 1001}});
+  t.Cite("8461168034 8e486accdb c6643a342a");
   t.ExpectEq(Seen(t, Onlooker(volumes, command).With({"spec", "securityContext"}, user)), expected, "what it reads");
 }
 
 BEHAVIOUR("pods/files/tell-names-and-resources") {
   t.LeaveAlone(PodAspect::kResources);
+  t.Cite("45ee10677b");
   t.MustCreate(kConfigMaps, ConfigMap("text", Obj({{"a", "map"}})).With("binaryData", Obj({{"b", "Ynl0ZXM="}})));
+  t.EndCitation();
   t.MustCreate(kSecrets, Named("text").With("stringData", Obj({{"s", "secret"}})));
   std::vector<Value> items = {Obj({{"path", "name"}, {"fieldRef", Obj({{"fieldPath", "metadata.name"}})}})};
   std::vector<std::string> paths = {"name"};
@@ -214,12 +223,19 @@ BEHAVIOUR("pods/files/tell-names-and-resources") {
                                {"requests", Obj({{"cpu", "100m"}, {"memory", "24Mi"}})}});
   pod = pod.With({"spec", "containers"},
                  Arr({pod["spec"]["containers"][0].With("resources", resources), Container("free", {"exit", "0"})}));
+  t.Cite(
+      "3ea9d177d0 444c1721c4 463b5d802a 46de208539 6741515154 83fd64c2d4 8da09a03a7 943cad7705 9c19d64880 b80f0f0479 "
+      "cd45936a49 d230cefa02");
   const std::string seen = Seen(t, pod);
   const Value node = t.MustGet(client::kNodes, t.MustGet(kPods, "p")["spec"]["nodeName"].str());
   const auto amount = [&](const char* name) { return api::Quantity::OrZero(node["status"]["allocatable"][name]); };
   constexpr int64_t kMebi = 1 << 20;
   const std::string fields_seen = "p\n200\n48\n100\n24\n" + std::to_string(amount("cpu").MilliValue()) + "\n" +
                                   std::to_string((amount("memory").Value() + kMebi - 1) / kMebi) + "\n";
+  t.Cite(
+      "08f242ae56 3ea9d177d0 444c1721c4 45ee10677b 463b5d802a 46de208539 5e351208a6 6741515154 79721c2510 83fd64c2d4 "
+      "8c9abc2511 8da09a03a7 943cad7705 9c19d64880 b194d977e9 b80f0f0479 cd45936a49 cf125a543b d1d591fd77 d230cefa02 "
+      "fc8524ba48");
   t.ExpectEq(seen, "map\nbytes\nsecret\n" + fields_seen + fields_seen, "what the files say");
 }
 
@@ -246,8 +262,10 @@ BEHAVIOUR("pods/files/follow-optional-sources") {
     }
   }
   const Value pod = WithPolicy(PodOf("p", {}), "Never").With({"spec", "volumes"}, Value::Array(std::move(volumes)));
+  t.Cite("0a2e0ae48f 56d3457e3e");
   t.MustCreate(kPods, pod.With({"spec", "containers"}, Value::Array(std::move(containers))));
   AwaitPhase(t, "p", "Running");
+  t.EndCitation();
   t.Step("delete, change and create the objects");
   t.MustDelete(kConfigMaps, "gone");
   t.MustDelete(kSecrets, "gone");
@@ -256,6 +274,7 @@ BEHAVIOUR("pods/files/follow-optional-sources") {
   t.MustPatch(kSecrets, "kept", PatchType::kMerge, Obj({{"stringData", text}}));
   t.MustCreate(kConfigMaps, ConfigMap("late", text));
   t.MustCreate(kSecrets, Named("late").With("stringData", text));
+  t.Cite("1a8b891ca8 1d869d83c2");
   AwaitNewFiles(t);
 }
 
@@ -305,6 +324,7 @@ BEHAVIOUR("pods/files/can-be-mounted-alone") {
     }
   }
   const Value container = Container("c", command).With("volumeMounts", Value::Array(std::move(mounts)));
+  t.Cite("29c2ecb5e1 989b803a99");
   t.ExpectEq(Seen(t, WithText(WithPolicy(PodOf("p", {container}), "Never"))
                          .With({"spec", "volumes"}, Value::Array(std::move(volumes)))),
              expected, "what the files say");

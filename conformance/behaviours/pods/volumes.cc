@@ -73,7 +73,9 @@ BEHAVIOUR("pods/volumes/are-shared-by-all-containers") {
     t.Step("an emptyDir " + api::ToJson(source));
     const Value reader = Mounting("c", {"tell", "cat", "/v/f"});
     t.MustCreate(kPods, WithVolume(After(Once(reader), Mounting("i", {"write", "/v/f", "text"})), "emptyDir", source));
+    t.Cite("23eb403f45 4b356f8d77 6a3516707a 704b2e644b 80a55cb821 a89e58ef39 b7b4acadcc baa9b00980");
     t.ExpectEq(StatusOf(AwaitPhase(t, "p", "Succeeded"), "c")["state"]["terminated"]["message"], "text\n", "the file");
+    t.EndCitation();
     t.MustDelete(kPods, "p");
     t.EventuallyGone(kPods, "p");
   }
@@ -83,6 +85,7 @@ BEHAVIOUR("pods/volumes/outlive-a-crashed-container") {
   t.KeepContainersAlive();
   const Value pod = WithPolicy(PodOf("p", {Mounting("c", {"mark", "/v/f"})}), "OnFailure");
   t.MustCreate(kPods, WithVolume(pod, "emptyDir", Value::EmptyObject()));
+  t.Cite("314e77fac3 7cb106ce6a a50bce7445");
   t.ExpectEq(RestartsOf(AwaitPhase(t, "p", "Succeeded"), "c"), 1, "restarts until the file of the first run was found");
 }
 
@@ -91,6 +94,7 @@ BEHAVIOUR("pods/volumes/refuse-writes-when-read-only") {
   const Value mount = MountOf("v", "/v").With("readOnly", true);
   const Value writer = Container("c", {"write", "/v/f", "text"}).With("volumeMounts", Arr({mount}));
   t.MustCreate(kPods, WithVolume(Once(writer), "emptyDir", Value::EmptyObject()));
+  t.Cite("2ffc192e94 4b356f8d77");
   AwaitPhase(t, "p", "Failed");
 }
 
@@ -105,6 +109,7 @@ BEHAVIOUR("pods/volumes/show-a-part") {
   const Value whole = MountOf("v", "/v/p").With("subPath", "p");
   const Value writer = Container("i", {"write", "/v/p/f", "text"}).With("volumeMounts", Arr({whole}));
   t.MustCreate(kPods, WithVolume(After(Once(reader), writer), "emptyDir", Value::EmptyObject()));
+  t.Cite("1025cb455a 3d796b7e5a 704b2e644b d397cdecc2");
   t.ExpectEq(StatusOf(AwaitPhase(t, "p", "Succeeded"), "c")["state"]["terminated"]["message"], "text\ntext\n",
              "the file, by a fixed path and by one with a variable");
 }
@@ -115,11 +120,14 @@ BEHAVIOUR("pods/volumes/show-an-image") {
   const Value reader = Mounting("c", {"tell", "cat", "/v/etc/passwd"});
   const Value image = Obj({{"reference", reader["image"]}, {"pullPolicy", "IfNotPresent"}});
   t.MustCreate(kPods, WithVolume(Once(reader), "image", image));
+  t.Cite("79043d3a2e def00e5f67");
   const Value ended = StatusOf(AwaitPhase(t, "p", "Succeeded"), "c")["state"]["terminated"];
   t.Expect(ended["message"].AsString().starts_with("root:"), "the program finds a file of the image");
+  t.EndCitation();
   t.MustDelete(kPods, "p");
   t.EventuallyGone(kPods, "p");
   t.Step("write there");
+  t.Cite("5cde387ac0 79043d3a2e");
   t.MustCreate(kPods, WithVolume(Once(Mounting("c", {"write", "/v/f", "text"})), "image", image));
   AwaitPhase(t, "p", "Failed");
 }
@@ -128,6 +136,7 @@ BEHAVIOUR("pods/volumes/wait-for-their-image") {
   t.KeepContainersAlive();
   const Value image = Obj({{"reference", "kubeproof.test/missing:1"}, {"pullPolicy", "IfNotPresent"}});
   t.MustCreate(kPods, WithVolume(Once(Mounting("c", {"sleep"})), "image", image));
+  t.Cite("1772ce056c 1a97947a2b 2cc9478b50 56a942f6f3");
   t.EventuallyObject(kPods, "p", "the container waits for the image", [](const Value& pod) {
     const std::string_view reason = StatusOf(pod, "c")["state"]["waiting"]["reason"].AsString();
     return reason == "ErrImagePull" || reason == "ImagePullBackOff";
@@ -186,6 +195,7 @@ BEHAVIOUR("pods/volumes/follow-their-config-map") {
   t.MustCreate(kPods, pod.With({"spec", "volumes"}, volumes));
   AwaitPhase(t, "p", "Running");
   t.Step("change both entries");
+  t.Cite("39cea97ef1 73da0fa5e7");
   t.MustPatch(kConfigMaps, "settings", PatchType::kMerge, Obj({{"data", Obj({{"a", "new"}, {"b", "new"}})}}));
   AwaitTheFiles(t);
 }
@@ -218,6 +228,7 @@ BEHAVIOUR("pods/volumes/follow-the-pods-labels") {
   t.MustCreate(kPods, WithLabels(pod, Obj({{"app", "old"}})));
   AwaitPhase(t, "p", "Running");
   t.MustPatch(kPods, "p", PatchType::kMerge, Obj({{"metadata", Obj({{"labels", Obj({{"app", "new"}})}})}}));
+  t.Cite("5e4652a107");
   AwaitTheFiles(t);
 }
 
@@ -226,7 +237,9 @@ BEHAVIOUR("pods/volumes/renew-tokens") {
   const Value token = Obj({{"path", "token"}, {"expirationSeconds", 600}});
   const Value source = Obj({{"sources", Arr({Obj({{"serviceAccountToken", token}})})}});
   t.MustCreate(kPods, WithVolume(Once(Mounting("c", {"changed", "/v/token"})), "projected", source));
+  t.Cite("4a1b9c4e2d 4bd922d40e a206acfe61 c22e8d5424");
   AwaitPhase(t, "p", "Running");
+  t.Cite("4a1b9c4e2d 4bd922d40e a206acfe61 aded3a16ed c22e8d5424");
   t.EventuallyObject(
       kPods, "p", "the file has another token before the first expires",
       [](const Value& pod) { return HasPhase(pod, "Succeeded"); }, 600s);
@@ -237,6 +250,7 @@ BEHAVIOUR("pods/volumes/evict-a-pod-that-exceeds-its-limit") {
   const Value writer = Mounting("i", {"write", "/v/f", "more than ten bytes"});
   const Value pod = After(PodOf("p", {Mounting("c", {"sleep"})}), writer);
   t.MustCreate(kPods, WithVolume(pod, "emptyDir", Obj({{"sizeLimit", "10"}})));
+  t.Cite("02574051b7 147564685f 47b9e82bca");
   AwaitEvictionForStorage(t, "p", "Usage of EmptyDir volume \"v\" exceeds the limit \"10\". ");
 }
 
@@ -251,6 +265,7 @@ BEHAVIOUR("pods/resources/storage-has-a-limit") {
   const Value writer = limited("writer", "64Ki", {"hold", "/written", std::string(100'000, 'x')});
   t.MustCreate(kPods, PodOf("all", {writer}));
   t.MustCreate(kPods, PodOf("one", {writer, limited("idle", "1Gi", {"sleep"})}));
+  t.Cite("6e71b11d85 8febf8c857 bde79fc902");
   AwaitEvictionForStorage(t, "all", "Pod ephemeral local storage usage exceeds the total limit of containers 64Ki. ");
   AwaitEvictionForStorage(t, "one", "Container writer exceeded its local ephemeral storage limit \"64Ki\". ");
 }
@@ -259,7 +274,9 @@ BEHAVIOUR("pods/volumes/wait-for-what-they-are-made-from") {
   t.KeepContainersAlive();
   const Value reader = Mounting("c", {"tell", "cat", "/v/a"});
   const Value pod = t.MustCreate(kPods, WithVolume(Once(reader), "configMap", Obj({{"name", "late"}})));
+  t.Cite("9a4f9e146e");
   AwaitMountFailure(t, pod, "configmap \"late\" not found");
+  t.EndCitation();
   t.MustCreate(kConfigMaps, ConfigMap("late", Obj({{"a", "here"}})));
   AwaitPhase(t, "p", "Succeeded");
 }
@@ -287,6 +304,7 @@ BEHAVIOUR("pods/volumes/check-the-type-of-host-paths") {
   t.KeepContainersAlive();
   const Value source = Obj({{"path", "/kubeproof/none"}, {"type", "Directory"}});
   const Value pod = t.MustCreate(kPods, WithVolume(Once(Mounting("c", {"true"})), "hostPath", source));
+  t.Cite("202c0258b2 db78d9f409");
   AwaitMountFailure(t, pod, "/kubeproof/none is not a directory");
 }
 

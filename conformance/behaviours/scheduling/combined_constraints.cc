@@ -139,7 +139,9 @@ BEHAVIOUR("scheduling/taints/each-needs-a-matching-toleration") {
            {"[{operator: Exists, effect: NoExecute}, {key: a, value: one, effect: NoSchedule}]", true},
        }) {
     const Value tolerations = Parsed(each.yaml).Append(pod["spec"]["tolerations"][0]);
+    t.Cite("0aaf4df71a 5ea947dcc8 62a4442df7 a7bc9f687e e9370729b5 eb367f8423");
     CheckFit(t, each, pod.With({"spec", "tolerations"}, tolerations), "untolerated taint");
+    t.EndCitation();
   }
   t.Step("add a toleration to a pending pod");
   CreatePending(t, pod, "untolerated taint");
@@ -184,13 +186,17 @@ BEHAVIOUR("scheduling/fit/follows-the-allocatable-amount-of-each-resource") {
     };
     allow("1k");
     AwaitNodeSeen(t, node);
+    t.Cite("0607e6d026 483ebe4888 8d1de41665 9187cc8158 92f66428c4 ce540c8b6a d26ed2279e f8cc0bdd09");
     Schedule(t, pod("a"));
+    t.Cite("0607e6d026 483ebe4888 8d1de41665 9187cc8158 92f66428c4 d26ed2279e f8cc0bdd09");
     CreatePending(t, pod("b"), "Insufficient " + resource);
+    t.Cite("0607e6d026 8d1de41665 9187cc8158 d26ed2279e f8cc0bdd09");
     allow("2k");
     AwaitBound(t, "b" + suffix);
     CreatePending(t, pod("c"), "Insufficient " + resource);
     ForceDelete(t, "a" + suffix);
     AwaitBound(t, "c" + suffix);
+    t.EndCitation();
     // The pods of later rounds do not request this resource, so they fit although it is overcommitted.
     allow("1k");
   }
@@ -206,6 +212,7 @@ BEHAVIOUR("scheduling/fit/adds-overhead-and-earlier-sidecars") {
   const Value init = Container("init").With({"resources", "requests", "cpu"}, "3");
   const Value pod = PodFor("resident", node).With({"spec", "runtimeClassName"}, runtime);
   t.Eventually("the RuntimeClass can be used", [&] { return t.Create(kPods, pod, {.dry_run = true}).ok(); });
+  t.Cite("51275d9123 585dc5a779 8e9b8c52fb e0e139a78d eb10f17bed ffb584e348");
   ExpectNoFit(t, pod.With({"spec", "initContainers"}, Arr({sidecar, init})), "Insufficient cpu");
   Schedule(t, pod.With({"spec", "initContainers"}, Arr({init, init.With("name", "second"), sidecar})));
   ExpectNoFit(t, WithRequest(PodFor("", node), "cpu", "1m"), "Insufficient cpu");
@@ -232,6 +239,7 @@ BEHAVIOUR("scheduling/neighbours/terms-apply-to-their-namespaces") {
   const Value selector = Obj({}).With({"matchLabels", "kubernetes.io/metadata.name"}, other);
   const Value pod = InApp(PodFor("", node), "web");
   t.Step("terms that match no pod");
+  t.Cite("42ea228121");
   for (const Value& term :
        {AppTerm("foreign"), AppTerm("local").With("namespaces", Arr({other})),
         AppTerm("local").With("namespaceSelector", selector), AppTerm("local").Without("labelSelector")}) {
@@ -245,6 +253,7 @@ BEHAVIOUR("scheduling/neighbours/terms-apply-to-their-namespaces") {
                             AppTerm("local").With("namespaceSelector", selector).With("namespaces", here)}) {
     ExpectNoFit(t, WithAntiAffinity(pod, term), "pod anti-affinity");
   }
+  t.EndCitation();
   t.Step("the term of the foreign pod, on a pod of this namespace");
   Schedule(t, WithAntiAffinity(PodFor("twin", node), AppTerm("web")));
   ExpectNoFit(t, pod, "existing pods anti-affinity");
@@ -257,9 +266,11 @@ BEHAVIOUR("scheduling/neighbours/all-terms-hold-in-their-topology") {
   Schedule(t, InApp(PodFor("db", first), "db"));
   const Value in_rack = AppTerm("db", kRack);
   t.Step("another node of the rack");
+  t.Cite("4d234f02ad 79eb4b9411 a1776e8216");
   ExpectFit(t, WithAntiAffinity(WithAffinity(PodFor("", second), Arr({in_rack})), AppTerm("db")));
   ExpectNoFit(t, WithAffinity(PodFor("", second), Arr({in_rack, AppTerm("db")})), "pod affinity");
   ExpectNoFit(t, WithAffinity(PodFor("", second), Arr({in_rack, AppTerm("cache", kRack)})), "pod affinity");
+  t.EndCitation();
   ExpectNoFit(t, WithAffinity(InApp(PodFor("", second), "db"), Arr({AppTerm("db")})), "pod affinity");
   t.Step("a node without the topology label");
   ExpectFit(t, WithAntiAffinity(PodFor("", rackless), in_rack));
@@ -276,8 +287,10 @@ BEHAVIOUR("scheduling/neighbours/pods-change-domain-with-their-node") {
     ExpectNoFit(t, InApp(PodFor("", blocked), "web"), "existing pods anti-affinity");
     ExpectFit(t, WithAntiAffinity(InApp(PodFor("", free), "web"), AppTerm("db", kRack)));
   };
+  t.Cite("79eb4b9411");
   expect(old_rack, new_rack);
   CreatePending(t, WithAffinity(PodFor("pending", new_rack), Arr({AppTerm("db", kRack)})), "pod affinity");
+  t.EndCitation();
   t.Step("move the node to the other rack");
   t.MustPatch(kNodes, moved, PatchType::kMerge, WithLabels(Obj({}), Obj({{kRack, t.ns() + "b"}})));
   AwaitBound(t, "pending");
@@ -305,6 +318,7 @@ BEHAVIOUR("scheduling/spread/each-option-changes-the-skew") {
   Schedule(t, InApp(PodFor("second", node), "web"));
   Schedule(t, InApp(PodFor("third", small), "web"));
   const Value satisfied = WebSpread(kHostnameLabel).With("maxSkew", 9);
+  t.Cite("e03e55a05b");
   for (const FitCase& each : std::initializer_list<FitCase>{
            {"{maxSkew: 1}", false},
            {"{maxSkew: 2, minDomains: 3}", false},
@@ -314,16 +328,23 @@ BEHAVIOUR("scheduling/spread/each-option-changes-the-skew") {
            {"{maxSkew: 3, minDomains: 3}", true},
            {"{whenUnsatisfiable: ScheduleAnyway}", true},
        }) {
+    t.Cite("0d1e57210c 3b737711cf 3e05145a3f 4f6c86a5a7 53a5eb451a 548cdb4bc1 c54d34b2fe c7166b4530 e03e55a05b");
     CheckFit(t, each, SpreadPod(t, "", Arr({satisfied, Overridden(WebSpread(kRack), each.yaml)})), "topology spread");
+    t.Cite("e03e55a05b");
   }
+  t.EndCitation();
   t.Step("a pod that its own constraint does not select");
+  t.Cite("e02357fdaa");
   ExpectFit(t, InApp(SpreadPod(t, "", Arr({WebSpread(kRack)})), "other"));
+  t.EndCitation();
   t.Step("nodeAffinityPolicy");
   const auto pinned = [&](const char* policy) {
     return SpreadPod(t, "", Arr({WebSpread(kRack).With("nodeAffinityPolicy", policy)}))
         .With({"spec", "nodeSelector", kHostnameLabel}, node);
   };
+  t.Cite("aabc2c7664 c526f2e619");
   ExpectNoFit(t, pinned("Ignore"), "topology spread");
+  t.Cite("c526f2e619");
   ExpectFit(t, pinned("Honor"));
 }
 
@@ -353,8 +374,12 @@ BEHAVIOUR("scheduling/score/weights-of-preferences-add-up") {
     for (const int weight : {30, 100}) {
       const Value terms = Arr({term(first, 20), term(second, weight), term(first, 20), term(first, 19)});
       const Value pod = PodForLabel("", "test", t.ns()).With({"spec", "affinity", kind, kPreferredTerms}, terms);
+      t.Cite(
+          "018b8ccdb3 3111830637 3163856d05 37fe24c9f6 545b91ab4f 89b1327f22 c51489a2ba c7d1a9da04 e52f4fee0b "
+          "eaee53fc55 f3e803ef51 f80b7684de");
       t.ExpectEq(ExpectFit(t, pod), (weight < 59) == (kind == "podAntiAffinity") ? second : first,
                  std::string(kind) + " with the weights 59 and " + std::to_string(weight));
+      t.EndCitation();
     }
   }
 }
@@ -433,7 +458,9 @@ BEHAVIOUR("scheduling/spread/counts-nodes-with-tolerated-taints") {
   for (const FitCase& each :
        {FitCase{"{key: hard, operator: Exists}", false}, {"{key: soft, operator: Exists}", true}}) {
     const Value tolerations = pod["spec"]["tolerations"].Append(Parsed(each.yaml));
+    t.Cite("316eb7891b");
     CheckFit(t, each, pod.With({"spec", "tolerations"}, tolerations), "didn't match pod topology spread constraints");
+    t.EndCitation();
   }
 }
 

@@ -78,13 +78,26 @@ BEHAVIOUR("scheduling/devices/decide-where-a-pod-runs") {
   AwaitReadyPod(t, "busy");
   t.MustCreate(kResourceClaims, Named("a").With("spec", ClaimSpec(devices)));
   t.MustCreate(kPods, Claiming("p", "resourceClaimName", "a"));
+  t.Cite("00eb89424d 3d00787132 48a1a824ba 9ea8ca4ab7 ae6da11e57");
   const Value pod = AwaitNode(t, "p");
+  t.Cite("00eb89424d 17799e67e3 3d00787132 48a1a824ba 9ea8ca4ab7 ae6da11e57 bc14789c97 d37b6c37ad");
   t.ExpectEq(pod["spec"]["nodeName"], devices.node, "node of the pod");
+  t.Cite(
+      "00eb89424d 17799e67e3 3a63f7cd38 3d00787132 48a1a824ba 7708277f3c 84b85737c3 a49602fb13 bc14789c97 d37b6c37ad");
   const Value status = t.MustGet(kResourceClaims, "a")["status"];
   const Value& device = status["allocation"]["devices"]["results"][0];
+  t.Cite(
+      "00eb89424d 17799e67e3 3a63f7cd38 3d00787132 48a1a824ba 7708277f3c 84b85737c3 a49602fb13 a81771a2ae b629974ee2 "
+      "bc14789c97 c6a56e5865 d37b6c37ad");
   t.ExpectEq(device["driver"], kDriver, "driver of the device");
+  t.Cite(
+      "00eb89424d 17799e67e3 3a63f7cd38 3d00787132 7708277f3c 84b85737c3 a49602fb13 bc14789c97 c6a56e5865 d37b6c37ad");
   t.ExpectEq(device["pool"], devices.device_class, "pool of the device");
+  t.Cite(
+      "00eb89424d 17799e67e3 3a63f7cd38 3d00787132 7708277f3c 79b90b1de9 84b85737c3 a49602fb13 bc14789c97 c6a56e5865 "
+      "d37b6c37ad");
   t.ExpectEq(device["device"], "d0", "device");
+  t.Cite("17799e67e3 691fed71b8 84b85737c3 bc14789c97 d37b6c37ad ea60960232");
   t.ExpectEq(status["reservedFor"][0]["uid"], pod["metadata"]["uid"], "who may use it");
 }
 
@@ -104,8 +117,10 @@ BEHAVIOUR("scheduling/devices/are-chosen-by-conditions") {
   const auto refused = t.Create(kResourceClaims, claim("own.slot +"));
   t.Expect(!refused.ok() && refused.error().code() == 422, "it is refused");
   t.Step("one that the last device meets");
+  t.Cite("62a746ec7d");
   t.MustCreate(kResourceClaims, claim("own.slot in [2, 7] && own.model.matches('devices-[a-z0-9]+$')"));
   t.MustCreate(kPods, Claiming("p", "resourceClaimName", "a"));
+  t.Cite("094ab36603 223481318a 460e3981d6 4c17cfb3e7 62a746ec7d 632844bb8c 803762621b 848326882a ae4607bb2b");
   AwaitNode(t, "p");
   const Value status = t.MustGet(kResourceClaims, "a")["status"];
   t.ExpectEq(status["allocation"]["devices"]["results"][0]["device"], "d2", "device");
@@ -117,13 +132,16 @@ BEHAVIOUR("scheduling/devices/are-for-one-claim-at-a-time") {
   t.MustCreate(kPods, Claiming("first", "resourceClaimName", "a"));
   AwaitNode(t, "first");
   t.MustCreate(kPods, Claiming("second", "resourceClaimName", "b"));
+  t.Cite("223481318a 354e8107fe 632844bb8c d37b6c37ad");
   t.EventuallyObject(kPods, "second", "no node has a device for it", [&](const Value& pod) {
     const Value& condition = ConditionOf(pod, "PodScheduled");
     return t.Says(condition["message"].AsString(), "cannot allocate all claims");
   });
+  t.Cite("d37b6c37ad");
   t.Step("the first pod goes");
   t.MustDelete(kPods, "first", {.grace_period_seconds = 0});
   t.ExpectEq(AwaitNode(t, "second")["spec"]["nodeName"], devices.node, "node of the second pod");
+  t.Cite("1e08b831ab 3a63f7cd38");
   t.Expect(!t.MustGet(kResourceClaims, "a")["status"].Has("allocation"), "the first claim has no device any more");
 }
 
@@ -144,16 +162,29 @@ BEHAVIOUR("scheduling/devices/a-deleted-claim-of-a-pending-pod-is-made-again") {
 
 BEHAVIOUR("scheduling/devices/templates-make-a-claim-for-each-pod") {
   const Devices devices = Offer(t, 2);
+  t.Cite("81030b2121");
   t.MustCreate(kResourceClaimTemplates, Named("t").With("spec", Obj({{"spec", ClaimSpec(devices)}})));
+  t.EndCitation();
   std::vector<std::string> claims;
+  t.Cite(
+      "00eb89424d 0351fec4b7 17799e67e3 18f5a85c24 4dd9a9f75c 6e6ef210fe 87b231790e cac6f8d23d ccb80c532b dd8422c816 "
+      "e03af094af efc3fca65a");
   for (const char* name : {"p", "q"}) {
     t.MustCreate(kPods, Claiming(name, "resourceClaimTemplateName", "t"));
     const Value pod = AwaitNode(t, name);
     claims.push_back(pod["status"]["resourceClaimStatuses"][0]["resourceClaimName"].str());
+    t.Cite(
+        "00eb89424d 0351fec4b7 17799e67e3 18f5a85c24 4dd9a9f75c 6e6ef210fe 7b0a99d615 87b231790e cac6f8d23d ccb80c532b "
+        "dd8422c816 e03af094af efc3fca65a");
     t.ExpectEq(ControllerOf(t.MustGet(kResourceClaims, claims.back()))["uid"], pod["metadata"]["uid"], "its owner");
+    t.Cite(
+        "00eb89424d 0351fec4b7 17799e67e3 18f5a85c24 4dd9a9f75c 6e6ef210fe 87b231790e cac6f8d23d ccb80c532b dd8422c816 "
+        "e03af094af efc3fca65a");
   }
   t.Expect(claims[0] != claims[1], "each pod has a claim of its own");
+  t.Cite("e224de677e");
   t.MustDelete(kPods, "p", {.grace_period_seconds = 0});
+  t.Cite("6050e73d4c e224de677e");
   t.EventuallyGone(kResourceClaims, claims[0]);
 }
 
@@ -168,14 +199,18 @@ BEHAVIOUR("scheduling/devices/rules-taint-them") {
   // Its end shows whether it was evicted.
   t.MustCreate(kPods,
                Claiming("p", "resourceClaimName", "a").With({"metadata", "finalizers"}, Arr({"example.com/hold"})));
+  t.Cite("2111df9f3d 2b3f9e833f 8f96c1f8aa f1b2dfa53f");
   t.EventuallyObject(kPods, "p", "no node has a device for it",
                      [](const Value& pod) { return HasCondition(pod, "PodScheduled", "False"); });
   t.Step("the taint goes, and another one comes that ends the use of the device");
   t.MustDelete(client::kDeviceTaintRules, rule);
   AwaitNode(t, "p");
+  t.Cite("2111df9f3d 2b3f9e833f 8f96c1f8aa");
   taint("NoExecute");
+  t.Cite("2111df9f3d 2b3f9e833f 8f96c1f8aa dd61136405");
   const Value pod = t.EventuallyObject(kPods, "p", "the pod is deleted", IsTerminating);
   t.ExpectEq(ConditionOf(pod, "DisruptionTarget")["reason"], "DeletionByDeviceTaintManager", "why it is disrupted");
+  t.EndCitation();
   RemoveFinalizers(t, kPods, "p");
 }
 
@@ -197,6 +232,7 @@ BEHAVIOUR("scheduling/devices/rules-taint-only-what-they-select") {
     CreateTaintRule(t, selector.With(field, "other"), "NoSchedule");
   t.MustCreate(kResourceClaims, Named("a").With("spec", ClaimSpec(devices)));
   t.MustCreate(kPods, Claiming("p", "resourceClaimName", "a"));
+  t.Cite("2effdf7036 795ceac4dd 8a39a06d66 8f96c1f8aa ad4186e568");
   AwaitNode(t, "p");
   for (const char* field : {"driver", "pool", "device"}) CreateTaintRule(t, selector.With(field, "other"), "NoExecute");
   t.Always("the pod stays", [&] { return !IsTerminating(t.MustGet(kPods, "p")); });
@@ -218,6 +254,7 @@ BEHAVIOUR("scheduling/devices/tolerations-delay-or-prevent-eviction") {
     const Context::ApiResult pod = t.Get(kPods, "goes");
     return pod.ok() ? IsTerminating(*pod) : pod.error().code() == 404;
   });
+  t.Cite("38533eff9e dd61136405");
   t.Always("the other pod stays", [&] { return !IsTerminating(t.MustGet(kPods, "stays")); });
 }
 
@@ -248,6 +285,7 @@ BEHAVIOUR("scheduling/devices/a-status-without-a-name-waives-a-claim") {
   t.MustCreate(kPods, Claiming("p", "resourceClaimTemplateName", "absent"));
   const Value status = Obj({{"resourceClaimStatuses", Arr({Obj({{"name", "d"}})})}});
   t.Must(t.Patch(kPods, "p", client::PatchType::kMerge, Obj({{"status", status}}), "status"), "waive the claim");
+  t.Cite("84e8c9f8be");
   AwaitReadyPod(t, "p");
 }
 
@@ -258,8 +296,11 @@ BEHAVIOUR("scheduling/devices/an-error-on-one-node-keeps-a-pod-from-all") {
     const std::string expression =
         "device.driver == '" + driver + "' && cel.bind(own, device.attributes['" + driver + "'], " + condition + ")";
     const Value selector = Obj({{"cel", Obj({{"expression", expression}})}});
+    t.Cite("3c7a57fbd5 81030b2121");
     t.MustCreate(kDeviceClasses, Named(name + pod).With({"spec", "selectors"}, Arr({selector})));
+    t.Cite("81030b2121");
     t.MustCreate(kResourceClaims, Named(pod).With("spec", ClaimSpec({.device_class = name + pod})));
+    t.EndCitation();
     const Value claims = Claiming(pod, "resourceClaimName", pod)["spec"]["resourceClaims"];
     t.MustCreate(kPods, PodForLabel(pod, "mark", name).With({"spec", "resourceClaims"}, claims));
   };
@@ -269,13 +310,18 @@ BEHAVIOUR("scheduling/devices/an-error-on-one-node-keeps-a-pod-from-all") {
     const Value device = Obj({{"attributes", Obj({{attribute, Obj({{"bool", true}})}})}});
     const Value pool = Obj({{"name", node}, {"generation", 1}, {"resourceSliceCount", 1}});
     const Value both = Arr({device.With("name", "a"), device.With("name", "b")});
+    t.Cite("81030b2121");
     t.MustCreate(
         kResourceSlices,
         Named(node).With("spec", Obj({{"driver", driver}, {"pool", pool}, {"nodeName", node}, {"devices", both}})));
+    t.EndCitation();
     create_pod(attribute, "has(own." + attribute + ")");
+    t.Cite("3b59dcb17c 848326882a 8e4c21686b 9ea8ca4ab7 ae6da11e57");
     t.ExpectEq(AwaitBound(t, attribute), node, "the node with that attribute");
+    t.EndCitation();
   }
   create_pod("careless", "own.fast");
+  t.Cite("dbf78b349a");
   const Value pod =
       t.EventuallyObject(kPods, "careless", "the scheduler has evaluated the selector", [&](const Value& now) {
         return IsBound(now) || t.Says(ConditionOf(now, "PodScheduled")["message"].AsString(), "no such key");

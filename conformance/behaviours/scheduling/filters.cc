@@ -28,17 +28,22 @@ Value WithExpression(const Value& pod, const Value& expression) {
 }  // namespace
 
 BEHAVIOUR("scheduling/assign/picks-up-pods-without-node") {
+  t.Cite("9f1f04152d");
   Value pod = t.MustCreate(kPods, Pod("p"));
+  t.Cite("316c0e8662 362c3b80e6 428dbafa2d 7a9cbd1484 9f1f04152d a6e4ed65ba c8676c63f1 cf90ae0cf7 ed9161b172");
   std::string node = AwaitBound(t, "p");
   t.Expect(t.Get(kNodes, node).ok(), "the node exists: " + node);
   t.Expect(HasCondition(t.MustGet(kPods, "p"), "PodScheduled", "True"), "PodScheduled is True");
+  t.Cite("cf90ae0cf7");
   AwaitEvent(t, pod, "Scheduled", "Successfully assigned " + t.ns() + "/p to " + node);
 }
 
 BEHAVIOUR("scheduling/assign/leaves-pods-of-another-scheduler") {
   t.MustCreate(kPods, Pod("other").With({"spec", "schedulerName"}, "nobody"));
   t.MustCreate(kPods, Pod("own"));
+  t.Cite("2c893be4dd b7e28e505e");
   AwaitBound(t, "own");
+  t.Cite("2c893be4dd 76426d35eb 96398b3a7e b7e28e505e");
   t.Always(
       "the other pod does not change",
       [&] {
@@ -58,7 +63,9 @@ BEHAVIOUR("scheduling/fit/counts-nodes-by-reason") {
   Value pod = WithRequest(WithRequest(PodForLabel("p", kLabel, mark), "cpu", "2"), "memory", "1Gi")
                   .With({"spec", "tolerations"}, Arr({Obj({{"operator", "Exists"}})}));
   pod = t.MustCreate(kPods, pod);
+  t.Cite("5010e8e9d7 f566a0c878");
   std::string message = AwaitUnschedulable(t, "p", " 3 Insufficient cpu");
+  t.EndCitation();
   t.ExpectSays(message, "0/");
   const int64_t others = NodesOf(message) - 3;
   t.Expect(NodesOf(message) < 0 || others >= t.cluster().nodes(), "the message counts the nodes: " + message);
@@ -67,7 +74,9 @@ BEHAVIOUR("scheduling/fit/counts-nodes-by-reason") {
        {std::string(" nodes are available: "), std::string(" 1 Insufficient memory"), mismatch}) {
     t.ExpectSays(message, words);
   }
+  t.Cite("e00e503ee2");
   t.ExpectEq(t.MustGet(kPods, "p").At({"status", "phase"}), "Pending", "phase");
+  t.EndCitation();
   AwaitEvent(t, pod, "FailedScheduling", " nodes are available: ");
 }
 
@@ -79,6 +88,7 @@ BEHAVIOUR("scheduling/fit/fills-a-node-to-the-brim-and-no-further") {
     std::vector<Value> pods = t.MustList(kPods);
     return std::count_if(pods.begin(), pods.end(), IsBound);
   };
+  t.Cite("2a28b40e64 3143df8e5a 464a2ab309 77c9218528 7ca4fb3e69 7e0bb3950b 81feac162d 875b7d172c d8f15aefbb");
   t.Eventually("four of five have the node", [&] { return bound() == 4; });
   t.Always(
       "the fifth does not", [&] { return bound() == 4; }, 2s);
@@ -89,10 +99,14 @@ BEHAVIOUR("scheduling/fit/fills-a-node-to-the-brim-and-no-further") {
 
 BEHAVIOUR("scheduling/fit/counts-memory-and-number-of-pods") {
   std::string node = BareNode(t, {.memory = "1Gi", .pods = 2});
+  t.Cite("ae2c9f36a3");
   t.MustCreate(kPods, WithRequest(PodFor("a", node), "memory", "600Mi"));
+  t.Cite("464a2ab309 875b7d172c ae2c9f36a3");
   AwaitBound(t, "a");
   t.MustCreate(kPods, WithRequest(PodFor("b", node), "memory", "600Mi"));
+  t.Cite("464a2ab309 875b7d172c ae2c9f36a3 be42b98fff");
   AwaitUnschedulable(t, "b", "1 Insufficient memory");
+  t.EndCitation();
   t.MustDelete(kPods, "b");
   t.MustCreate(kPods, PodFor("c", node));
   AwaitBound(t, "c");
@@ -147,7 +161,13 @@ BEHAVIOUR("scheduling/selector/wants-all-labels") {
   };
   create("fits", node["metadata"]["labels"]["kubernetes.io/os"]);
   create("misfits", "none");
+  t.Cite(
+      "040711c4f3 3163856d05 362c3b80e6 7526b454a9 7c9ce536ed 81feac162d 8f2d00292f 9df5236b70 a8246d14fb caebbae332 "
+      "e78e48d8ad");
   t.ExpectEq(AwaitBound(t, "fits"), NameOf(node), "the node with both labels");
+  t.Cite(
+      "040711c4f3 3163856d05 341af5b955 362c3b80e6 7526b454a9 7c9ce536ed 81feac162d 8f2d00292f a8246d14fb caebbae332 "
+      "e78e48d8ad");
   AwaitUnschedulable(t, "misfits", "node(s) didn't match Pod's node affinity/selector");
 }
 
@@ -170,6 +190,7 @@ BEHAVIOUR("scheduling/affinity/operators-of-required-terms") {
   for (size_t row = 0; row < table.size(); ++row) {
     t.MustCreate(kPods, WithExpression(PodFor(name(row), node), table[row].first));
   }
+  t.Cite("5b283ea503 67ce117193 7f031dc5ff 8c508138be ce03bd65ca f0a5604a6a ffcb462de2");
   for (size_t row = 0; row < table.size(); ++row) {
     const Value& e = table[row].first;
     t.Step(name(row) + ": " + e["key"].str() + " " + e["operator"].str() + (table[row].second ? " fits" : " does not"));
@@ -200,7 +221,9 @@ BEHAVIOUR("scheduling/affinity/selects-nodes-by-name") {
   };
   create("here", "In", NameOf(nodes[0]));
   create("elsewhere", "NotIn", NameOf(nodes[0]));
+  t.Cite("9df5236b70");
   t.ExpectEq(AwaitBound(t, "here"), NameOf(nodes[0]), "the node with the name");
+  t.EndCitation();
   t.ExpectEq(AwaitBound(t, "elsewhere"), NameOf(nodes[1]), "the node with another name");
 }
 
@@ -232,7 +255,9 @@ BEHAVIOUR("scheduling/taints/keep-away-what-does-not-tolerate-them") {
   t.MustCreate(kPods, with("equal", Obj({{"key", "gpu"}, {"value", "yes"}, {"effect", "NoSchedule"}})));
   t.MustCreate(kPods, with("exists", Obj({{"key", "gpu"}, {"operator", "Exists"}})));
   t.MustCreate(kPods, with("all", Obj({{"operator", "Exists"}})));
+  t.Cite("020ac7d463 1e0cb84c8f 34ac4d1af9 5010e8e9d7 5c0b77037d a133464b85 a8ceaaca48 aafaac600b d1610df16e");
   for (const char* name : {"equal", "exists", "all"}) AwaitBound(t, name);
+  t.Cite("5c0b77037d a133464b85 aafaac600b d1610df16e");
   for (const char* name : {"none", "wrong", "effect"}) {
     AwaitUnschedulable(t, name, "node(s) had untolerated taint");
   }
@@ -240,9 +265,12 @@ BEHAVIOUR("scheduling/taints/keep-away-what-does-not-tolerate-them") {
 
 BEHAVIOUR("scheduling/unschedulable/node-gets-no-pod") {
   std::string node = BareNode(t);
+  t.Cite("9ede8a1fbe");
   t.MustPatch(kNodes, node, client::PatchType::kMerge, Obj({{"spec", Obj({{"unschedulable", true}})}}));
   t.MustCreate(kPods, PodForLabel("p", "mark", Marked(t, node)));
+  t.Cite("6ad43b6f72 9ede8a1fbe");
   AwaitUnschedulable(t, "p", "node(s) were unschedulable");
+  t.Cite("6ad43b6f72 fa218c1d0d");
   t.MustPatch(kNodes, node, client::PatchType::kMerge, Obj({{"spec", Obj({{"unschedulable", false}})}}));
   t.ExpectEq(AwaitBound(t, "p"), node, "the node once it is schedulable");
 }

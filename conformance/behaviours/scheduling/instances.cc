@@ -54,6 +54,7 @@ BEHAVIOUR("scheduling/instances/one-works-at-a-time") {
     const auto lease = t.Get(kLeases, name);
     return lease.ok() ? (*lease)["spec"]["holderIdentity"].str() : std::string();
   };
+  t.Cite("efc33e8931");
   // A leader that a fault keeps from renewing its lease gives up, as it should.
   t.Once([&] {
     Instance first = StartInstance(t, name, election);

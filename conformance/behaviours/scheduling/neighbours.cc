@@ -32,6 +32,7 @@ BEHAVIOUR("scheduling/neighbours/pods-that-avoid-each-other-take-a-node-each") {
                  WithRule(WithApp(PodOnOneOf(name, open), "web"), "podAntiAffinity", PodsOf("web", kHostnameLabel)));
   }
   std::set<std::string> nodes;
+  t.Cite("f3e803ef51");
   t.Eventually("two have a node", [&] {
     nodes.clear();
     const std::vector<Value> pods = t.MustList(kPods);
@@ -64,6 +65,7 @@ BEHAVIOUR("scheduling/neighbours/a-pod-is-kept-away-by-those-that-avoid-it") {
 BEHAVIOUR("scheduling/neighbours/a-pod-waits-for-those-it-wants-near") {
   const std::vector<Value> nodes = OpenNodes(t, 2);
   t.MustCreate(kPods, WithRule(PodOnOneOf("p", nodes), "podAffinity", PodsOf("db", kHostnameLabel)));
+  t.Cite("9acd395ee7 b5b6969b96");
   AwaitUnschedulable(t, "p", " 2 node(s) didn't match pod affinity rules");
   t.MustCreate(kPods, WithApp(PodOnOneOf("db", {nodes[1]}), "db"));
   t.ExpectEq(AwaitBound(t, "p"), NameOf(nodes[1]), "the node that has the other pod");
@@ -72,6 +74,7 @@ BEHAVIOUR("scheduling/neighbours/a-pod-waits-for-those-it-wants-near") {
 BEHAVIOUR("scheduling/neighbours/the-first-of-a-group-has-nobody-to-join") {
   const std::vector<Value> open = OpenNodes(t, 2);
   std::set<std::string> nodes;
+  t.Cite("8edc071969");
   for (const char* name : {"a", "b", "c"}) {
     t.MustCreate(kPods, WithRule(WithApp(PodOnOneOf(name, open), "web"), "podAffinity", PodsOf("web", kHostnameLabel)));
     nodes.insert(AwaitBound(t, name));

@@ -45,7 +45,9 @@ BEHAVIOUR("scheduling/profiles/each-decides-for-its-own-pods") {
   const auto scheduler =
       Configured(t, "profiles:\n" + ProfileWith(packs, "MostAllocated") + ProfileWith(spreads, "LeastAllocated"));
   const Value pod = WithRequest(PodForLabel("a", "mark", mark), "cpu", "100m");
+  t.Cite("a111316ed4");
   t.MustCreate(kPods, ForScheduler(pod, packs));
+  t.Cite("76426d35eb a111316ed4");
   t.ExpectEq(AwaitBound(t, "a"), half, "the node of the pod that is packed");
   t.MustCreate(kPods, ForScheduler(pod.With({"metadata", "name"}, "b"), spreads));
   t.ExpectEq(AwaitBound(t, "b"), empty, "the node of the pod that is spread");

@@ -29,6 +29,7 @@ BEHAVIOUR("scheduling/retry/when-a-node-changes") {
   std::string node = BareNode(t);
   t.MustCreate(kPods, PodForLabel("p", "mark", mark));
   AwaitUnschedulable(t, "p");
+  t.Cite("9ede8a1fbe d2705913fc");
   t.MustPatch(kNodes, node, client::PatchType::kMerge, Obj({{"metadata", Obj({{"labels", Obj({{"mark", mark}})}})}}));
   t.ExpectEq(AwaitBound(t, "p"), node, "the node that was given the label");
 }
@@ -55,6 +56,7 @@ BEHAVIOUR("scheduling/retry/when-a-pod-goes") {
   t.MustCreate(kPods, WithRequest(PodFor("first", node), "cpu", "1"));
   AwaitBound(t, "first");
   t.MustCreate(kPods, WithRequest(PodFor("second", node), "cpu", "1"));
+  t.Cite("d8ec1b4211");
   AwaitUnschedulable(t, "second");
   t.MustDelete(kPods, "first", AtOnce());
   t.ExpectEq(AwaitBound(t, "second"), node, "the node that has room again");
@@ -65,6 +67,7 @@ BEHAVIOUR("scheduling/retry/when-a-node-joins") {
   t.MustCreate(kPods, PodForLabel("p", "mark", mark));
   AwaitUnschedulable(t, "p");
   std::string node = BareNode(t, {.labels = Obj({{"mark", mark}})});
+  t.Cite("693d829fe8 a18e6ea4c9");
   t.ExpectEq(AwaitBound(t, "p"), node, "the node that has joined");
 }
 
@@ -80,6 +83,7 @@ BEHAVIOUR("scheduling/score/spreads-over-the-least-allocated") {
     ++pods[AwaitBound(t, name)];
   }
   if (IsRemote(t) && pods.size() == 1) t.NotApplicable(kPacksPods);
+  t.Cite("7ca4fb3e69");
   t.ExpectEq(pods.size(), size_t{2}, "number of nodes used");
   for (const auto& [node, count] : pods) t.ExpectEq(count, 3, "pods on " + node);
 }
@@ -95,7 +99,9 @@ BEHAVIOUR("scheduling/score/prefers-nodes-of-preferred-affinity") {
                  PodForLabel(name, "mark", mark)
                      .With({"spec", "affinity", "nodeAffinity", "preferredDuringSchedulingIgnoredDuringExecution"},
                            Arr({Obj({{"weight", 100}, {"preference", term}})})));
+    t.Cite("040711c4f3 5b283ea503 ffcb462de2");
     t.ExpectEq(AwaitBound(t, name), liked, "the node that " + name + " prefers");
+    t.EndCitation();
   }
 }
 
@@ -113,7 +119,9 @@ BEHAVIOUR("scheduling/score/prefers-nodes-that-have-the-image") {
   for (const char* name : {"a", "b", "c"}) {
     const Value pod = PodForLabel(name, "pair", pair);
     t.MustCreate(kPods, pod.With({"spec", "containers"}, Arr({pod["spec"]["containers"][0].With("image", image)})));
+    t.Cite("e0f500d9b7");
     t.ExpectEq(AwaitBound(t, name), node, "the node that has the image of " + std::string(name));
+    t.EndCitation();
   }
 }
 
@@ -128,17 +136,23 @@ BEHAVIOUR("scheduling/gates/hold-a-pod-back") {
     const Value gone = Arr({Obj({{"$patch", "delete"}, {"name", gate}})});
     t.MustPatch(kPods, "p", client::PatchType::kStrategic, Obj({{"spec", Obj({{"schedulingGates", gone}})}}));
   };
+  t.Cite("1bf74d3f5e 37d90f22bc");
   t.Expect(waits(t.MustCreate(kPods, gated(Pod("p")))), "it reports from the start that it is gated");
   const Exchange table =
       MustSend(t, "GET", PathTo(t, kPods, "p"), 200, {.accept = "application/json;as=Table;v=v1;g=meta.k8s.io"});
   t.ExpectEq(table.body["rows"][0]["cells"][2], "SchedulingGated", "the column Status of kubectl get");
+  t.Cite("1bf74d3f5e");
   t.MustCreate(kPods, gated(PodForLabel("misfit", "kubeproof.test/no-node", "has-this")));
+  t.Cite("1bf74d3f5e bfc0be050d");
   remove("a");
+  t.Cite("13bcd214ed 1bf74d3f5e bfc0be050d");
   t.Always(
       "the scheduler does not look for a node",
       [&] { return waits(t.MustGet(kPods, "p")) && waits(t.MustGet(kPods, "misfit")); }, 1s);
+  t.Cite("bfc0be050d");
   remove("b");
   AwaitBound(t, "p");
+  t.EndCitation();
   t.Expect(HasCondition(t.MustGet(kPods, "p"), "PodScheduled", "True"), "PodScheduled is True then");
 }
 
@@ -150,6 +164,7 @@ BEHAVIOUR("scheduling/explain/what-is-lost-is-told-again") {
 BEHAVIOUR("scheduling/assign/a-lost-binding-is-made-again") {
   const std::string node = BareNode(t);
   Unheard(t, "scheduler-0", [&] { t.MustCreate(kPods, PodFor("p", node)); });
+  t.Cite("d8ec1b4211");
   AwaitBound(t, "p");
 }
 

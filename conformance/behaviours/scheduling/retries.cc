@@ -63,6 +63,7 @@ BEHAVIOUR("scheduling/retry/when-its-own-labels-change") {
 
 BEHAVIOUR("scheduling/retry/when-an-empty-domain-goes") {
   const SkewedNodes nodes = BlockBySkew(t);
+  t.Cite("99b511aa4b");
   t.MustDelete(client::kNodes, nodes.full);
   t.ExpectEq(AwaitBound(t, "pending"), nodes.used, "the node of the pod");
 }
@@ -106,6 +107,7 @@ BEHAVIOUR("scheduling/explain/a-new-reason-keeps-the-transition-time") {
   t.MustPatch(client::kPods, "p", client::PatchType::kMerge,
               Obj({{"spec", Obj({{"schedulingGates", Value::Array({})}})}}));
   AwaitUnschedulable(t, "p");
+  t.Cite("40a8e422b8");
   const Value pod = t.MustGet(client::kPods, "p");
   t.ExpectEq(ConditionOf(pod, "PodScheduled")["lastTransitionTime"], condition["lastTransitionTime"],
              "lastTransitionTime");

@@ -56,6 +56,7 @@ BEHAVIOUR("scheduling/spread/compares-pods-of-one-revision") {
                            .With("nodeAffinityPolicy", "Ignore");
     return OfRevision(PodFor(name, node), revision).With({"spec", "topologySpreadConstraints"}, Arr({rule}));
   };
+  t.Cite("a05ae77962 a56d508455");
   t.MustCreate(kPods, spread("new", "2"));
   AwaitBound(t, "new");
   t.MustCreate(kPods, spread("same", "1"));
@@ -77,11 +78,13 @@ BEHAVIOUR("scheduling/spread/can-leave-out-tainted-nodes") {
     return WithLabels(PodForLabel(name, "mark", mark), Obj({{"app", "web"}}))
         .With({"spec", "topologySpreadConstraints"}, Arr({rule}));
   };
+  t.Cite("316eb7891b 99a5fdb45d");
   for (const char* name : {"a", "b"}) {
     t.MustCreate(kPods, pod(name, "Honor"));
     AwaitBound(t, name);
   }
   t.MustCreate(kPods, pod("c", "Ignore"));
+  t.Cite("141437ebfb 316eb7891b 99a5fdb45d");
   AwaitUnschedulable(t, "c", " node(s) didn't match pod topology spread constraints");
 }
 
@@ -106,14 +109,18 @@ BEHAVIOUR("scheduling/taints/a-wish-decides-among-nodes") {
   const std::string mark = t.UniqueName("m");
   const std::string open = BareNode(t, {.pods = 3, .labels = Obj({{"mark", mark}})});
   const std::string last = BareNode(t, {.labels = Obj({{"mark", mark}})});
+  t.Cite("718c9564dd");
   AddTaint(t, last, Obj({{"key", "kubeproof.test/last"}, {"effect", "PreferNoSchedule"}}));
+  t.EndCitation();
   const std::string both = t.UniqueName("m");
   for (const std::string& node : {last, open}) {
     t.MustPatch(kNodes, node, client::PatchType::kMerge, Obj({{"metadata", Obj({{"labels", Obj({{"mark", both}})}})}}));
   }
   for (const char* name : {"a", "b", "c", "d"}) {
     t.MustCreate(kPods, PodForLabel(name, "mark", both));
+    t.Cite("2dc8f77aff d1610df16e");
     t.ExpectEq(AwaitBound(t, name), name[0] == 'd' ? last : open, "the node of " + std::string(name));
+    t.EndCitation();
   }
 }
 
@@ -131,7 +138,9 @@ BEHAVIOUR("scheduling/score/a-taint-outweighs-a-preferred-affinity") {
   // With equal weights, the emptier node would get a pod as soon as the other had more.
   for (const char* name : {"a", "b", "c", "d"}) {
     t.MustCreate(kPods, PodForLabel(name, "mark", mark).With({"spec", "affinity", "nodeAffinity"}, preferred));
+    t.Cite("c7d1a9da04 e52f4fee0b");
     t.ExpectEq(AwaitBound(t, name), open, "the node of " + std::string(name));
+    t.EndCitation();
   }
 }
 
@@ -149,6 +158,7 @@ BEHAVIOUR("scheduling/score/equals-are-chosen-by-chance") {
     t.MustDelete(kPods, name, at_once);
     t.EventuallyGone(kPods, name);
   }
+  t.Cite("41ddb3b724");
   t.ExpectEq(nodes.size(), size_t{2}, "nodes that were chosen");
 }
 

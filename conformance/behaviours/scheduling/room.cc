@@ -26,6 +26,7 @@ Value WithHostPort(const Value& container) {
 
 BEHAVIOUR("scheduling/fit/counts-init-containers-and-sidecars") {
   const Value sidecar = Asking("i", "500m").With("restartPolicy", "Always");
+  t.Cite("51275d9123");
   for (const auto& [name, init, container] :
        {std::tuple("init", Asking("i", "900m"), Asking("c", "100m")), {"sidecar", sidecar, Asking("c", "400m")}}) {
     t.Step(std::string(name) + ": a pod that needs 900m in all, on a node with 1");
@@ -41,6 +42,7 @@ BEHAVIOUR("scheduling/fit/counts-init-containers-and-sidecars") {
 BEHAVIOUR("scheduling/fit/takes-a-pod-at-its-word") {
   const std::string node = BareNode(t, {.cpu = "1"});
   t.MustCreate(kPods, PodFor("whole", node).With({"spec", "resources", "requests"}, Obj({{"cpu", "900m"}})));
+  t.Cite("0728a56d35");
   AwaitBound(t, "whole");
   t.MustCreate(kPods, WithRequest(PodFor("late", node), "cpu", "200m"));
   AwaitUnschedulable(t, "late", "Insufficient cpu");

@@ -37,6 +37,7 @@ BEHAVIOUR("scheduling/spread/keeps-zones-even") {
   const std::string small = NodeIn(t, mark, "one");
   std::map<std::string, int> pods;
   for (int i = 0; i < 3; ++i) NodeIn(t, mark, "two");
+  t.Cite("21d7115b18 480d53e1cc 53a5eb451a bd4f9c732b c6aefa94a5");
   for (const char* name : {"a", "b", "c", "d", "e", "f"}) {
     t.MustCreate(kPods, SpreadPod(name, mark, Constraint("DoNotSchedule")));
     ++pods[AwaitBound(t, name)];
@@ -49,9 +50,11 @@ BEHAVIOUR("scheduling/spread/waits-for-a-zone-that-may-have-more") {
   NodeIn(t, mark, "one");
   const Value constraint = Constraint("DoNotSchedule").With("minDomains", 2);
   t.MustCreate(kPods, SpreadPod("a", mark, constraint));
+  t.Cite("0c8cbfa0fa");
   AwaitBound(t, "a");
   t.MustCreate(kPods, SpreadPod("b", mark, constraint));
   AwaitUnschedulable(t, "b", " 1" + std::string(kUneven));
+  t.EndCitation();
   const std::string node = NodeIn(t, mark, "two");
   t.ExpectEq(AwaitBound(t, "b"), node, "the node of the second zone");
 }
@@ -63,10 +66,12 @@ BEHAVIOUR("scheduling/spread/counts-only-nodes-that-the-pod-may-use") {
         kPods, WithLabels(PodOnOneOf(name, {node}), Obj({{"app", "web"}}))
                    .With({"spec", "topologySpreadConstraints"}, Arr({constraint.With("topologyKey", kHostnameLabel)})));
   };
+  t.Cite("4ba319ff12 970268f539 99a5fdb45d c526f2e619");
   for (const char* name : {"a", "b"}) {
     create(name, Constraint("DoNotSchedule"));
     AwaitBound(t, name);
   }
+  t.Cite("99a5fdb45d c526f2e619");
   create("c", Constraint("DoNotSchedule").With("nodeAffinityPolicy", "Ignore"));
   AwaitUnschedulable(t, "c", " 1" + std::string(kUneven));
 }
@@ -96,6 +101,7 @@ BEHAVIOUR("scheduling/spread/replicas-go-to-different-nodes") {
     }
     return bound == 6;
   });
+  t.Cite("0bd4b27c77");
   // A scheduler that has not heard of the ReplicaSet yet spreads nothing.
   t.InTime([&] {
     t.ExpectEq(pods.size(), size_t{3}, "nodes with replicas");
@@ -108,6 +114,7 @@ BEHAVIOUR("scheduling/spread/a-wish-decides-among-nodes") {
   const std::string small = NodeIn(t, mark, "one");
   for (int i = 0; i < 3; ++i) NodeIn(t, mark, "two");
   std::map<std::string, int> pods;
+  t.Cite("eff5d8c03b");
   for (const char* name : {"a", "b", "c", "d", "e", "f"}) {
     t.MustCreate(kPods, SpreadPod(name, mark, Constraint("ScheduleAnyway")));
     ++pods[AwaitBound(t, name)];

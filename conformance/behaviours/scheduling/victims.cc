@@ -53,6 +53,7 @@ BEHAVIOUR("scheduling/preemption/the-least-important-leave") {
   AwaitBound(t, "ten");
   AwaitBound(t, "five");
   t.MustCreate(kPods, OfClass(Large("high", mark), MustCreatePriorityClass(t, 1000)));
+  t.Cite("f696fc214d");
   AwaitLeaving(t, "five");
   ExpectStays(t, "ten");
 }
@@ -71,6 +72,7 @@ BEHAVIOUR("scheduling/preemption/spares-pods-of-a-disruption-budget") {
     return budget["status"]["observedGeneration"].AsInt() > 0 && budget["status"]["expectedPods"].AsInt() == 1;
   });
   t.MustCreate(kPods, OfClass(Large("high", mark), MustCreatePriorityClass(t, 1000)));
+  t.Cite("36c798c80d");
   AwaitLeaving(t, "free");
   ExpectStays(t, "kept");
 }
@@ -102,6 +104,7 @@ BEHAVIOUR("scheduling/preemption/tells-whom-it-was-for") {
   const Value condition = ConditionOf(t.MustGet(kPods, "low"), "DisruptionTarget");
   t.ExpectSays(condition["message"].AsString(), "default-scheduler: preempting to accommodate a higher priority pod");
   const std::string message = "Preempted by pod " + UidOf(high) + " on node " + node;
+  t.Cite("a6807f4a42");
   t.Eventually("an event says it, too", [&] {
     const std::vector<Value> events = EventsAbout(t, victim, "Preempted");
     return !events.empty() && t.Says(events[0]["message"].AsString(), message);
@@ -116,14 +119,18 @@ BEHAVIOUR("scheduling/preemption/the-most-important-gets-the-room") {
   t.MustCreate(kPods, OfClass(LargeOn("middle", node), MustCreatePriorityClass(t, 10)));
   t.Eventually("the node is nominated for the first", [&] { return nominated("middle") == node; });
   t.MustCreate(kPods, OfClass(LargeOn("high", node), MustCreatePriorityClass(t, 1000)));
+  t.Cite("dcad79d31d");
   t.Eventually("the node is nominated for the second alone",
                [&] { return nominated("high") == node && nominated("middle").empty(); });
+  t.EndCitation();
   RemovePod(t, "low");
+  t.Cite("b7c9ecbfc5");
   AwaitBound(t, "high");
   t.Expect(!IsBound(t.MustGet(kPods, "middle")), "the first still waits");
 }
 
 BEHAVIOUR("scheduling/priority/needs-a-class-that-exists") {
+  t.Cite("c84528028f");
   t.ExpectError(t.Create(kPods, OfClass(Pod("p"), "no-such-class"), {.dry_run = true}), 403, "Forbidden",
                 "no PriorityClass with name no-such-class was found");
 }

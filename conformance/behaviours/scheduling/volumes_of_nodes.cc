@@ -39,6 +39,7 @@ BEHAVIOUR("scheduling/volumes/no-more-than-the-node-allows") {
   t.MustCreate(client::kCSINodes, Named(node).With("spec", Obj({{"drivers", Arr({driver})}})));
   const auto same = [](const Value& volume) { return volume; };
   t.MustCreate(kPods, Using(PodFor("a", node), BoundClaim(t, "first", same)));
+  t.Cite("3f3e621385 6453cc5942 c6d18b296b");
   AwaitBound(t, "a");
   t.MustCreate(kPods, Using(PodFor("b", node), BoundClaim(t, "second", same)));
   AwaitUnschedulable(t, "b", "1 node(s) exceed max volume count");
@@ -56,7 +57,9 @@ BEHAVIOUR("scheduling/volumes/take-their-pods-to-their-zone") {
   // Otherwise the second would go to an emptier node.
   for (const char* name : {"a", "b"}) {
     t.MustCreate(kPods, Using(PodForLabel(name, "mark", mark), claim));
+    t.Cite("211027d247 41458869a7");
     t.ExpectEq(AwaitBound(t, name), east, "the node in the volume's zone");
+    t.EndCitation();
   }
 }
 
@@ -71,6 +74,7 @@ BEHAVIOUR("scheduling/volumes/keep-the-node-while-they-are-bound") {
     t.MustCreate(kPersistentVolumes, HostVolume(t.UniqueName(name), group, "1Gi"));
     t.MustCreate(kPersistentVolumeClaims, Claim(name, group, "1Gi"));
   }
+  t.Cite("a7059fdff3");
   // A scheduler that restarts may forget the reservation.
   t.Once([&] {
     for (const std::string& name : names)
@@ -90,11 +94,20 @@ BEHAVIOUR("scheduling/volumes/wait-for-room-in-the-storage") {
                Named(name).With("provisioner", driver).With("volumeBindingMode", "WaitForFirstConsumer"));
   t.MustCreate(kPersistentVolumeClaims, Claim("data", name, "2Gi"));
   t.MustCreate(kPods, Using(PodFor("a", node), "data"));
+  t.Cite(
+      "003f4aefd5 01b3a52866 0707a130ed 25e3baab81 553acf65ef 6f7db6ceb7 71ef7ba21f a81fc8ef46 e7d6daa699 f0d9f2dd5e "
+      "f17f744b17");
   AwaitUnschedulable(t, "a", "1 node(s) did not have enough free storage");
   const Value capacity = Named("room")
                              .With("storageClassName", name)
                              .With("nodeTopology", Obj({{"matchLabels", Obj({{"kubernetes.io/hostname", node}})}}));
+  t.Cite(
+      "003f4aefd5 01b3a52866 0707a130ed 25e3baab81 553acf65ef 6f7db6ceb7 71ef7ba21f 97976082e1 a81fc8ef46 e7d6daa699 "
+      "f0d9f2dd5e f17f744b17");
   t.MustCreate(client::kCSIStorageCapacities, capacity.With("capacity", "3Gi"));
+  t.Cite(
+      "003f4aefd5 01b3a52866 0707a130ed 25e3baab81 553acf65ef 6f7db6ceb7 71ef7ba21f a81fc8ef46 e7d6daa699 f0d9f2dd5e "
+      "f17f744b17");
   t.EventuallyObject(kPersistentVolumeClaims, "data", "the claim has the node", [&](const Value& claim) {
     return claim["metadata"]["annotations"]["volume.kubernetes.io/selected-node"].AsString() == node;
   });
@@ -111,6 +124,7 @@ BEHAVIOUR("scheduling/volumes/limits-apply-to-each-driver") {
     const auto of_driver = [&](const Value& volume) { return volume.With({"spec", "csi", "driver"}, driver); };
     t.MustCreate(kPods, Using(PodFor(pod, node), BoundClaim(t, pod, of_driver)));
   };
+  t.Cite("812d5ff9f3 c6d18b296b");
   create("a", "one.kubeproof.test");
   AwaitBound(t, "a");
   create("b", "two.kubeproof.test");

@@ -57,14 +57,19 @@ BEHAVIOUR("services/defaults/of-a-service") {
   Value service = t.MustCreate(kServices, Service("s", Web(), 81));
   const Value& spec = service["spec"];
   t.ExpectEq(spec["type"], "ClusterIP", "type");
+  t.Cite("91dbf0b0d1");
   t.ExpectEq(spec["sessionAffinity"], "None", "sessionAffinity");
+  t.EndCitation();
   t.ExpectEq(spec["internalTrafficPolicy"], "Cluster", "internalTrafficPolicy");
   t.ExpectEq(spec["ipFamilyPolicy"], "SingleStack", "ipFamilyPolicy");
+  t.Cite("32a51bf766");
   t.ExpectEq(spec["ipFamilies"].size(), size_t{1}, "number of ipFamilies");
+  t.EndCitation();
   t.ExpectEq(spec["ports"][0]["protocol"], "TCP", "protocol of the port");
   t.ExpectEq(spec["ports"][0]["targetPort"], 81, "targetPort of the port");
   t.Expect(spec["externalTrafficPolicy"].is_null(), "externalTrafficPolicy is for other types");
   service = t.MustCreate(kServices, TypedService("n", "NodePort"));
+  t.Cite("c1f1c512cc");
   t.ExpectEq(service["spec"]["externalTrafficPolicy"], "Cluster", "externalTrafficPolicy of a NodePort");
 }
 
@@ -93,22 +98,28 @@ BEHAVIOUR("services/address/is-of-a-family-that-the-cluster-has") {
       t.MustCreate(kServices, Service("both", Web()).With({"spec", "ipFamilyPolicy"}, "PreferDualStack"));
   // Before 1.33, nothing else shows that a cluster has both.
   if (IsRemote(t) && made["spec"]["clusterIPs"].size() == 2) t.NotApplicable("the cluster has both address families");
+  t.Cite("147d04e2f8");
   const bool is_ipv6 = made["spec"]["clusterIP"].AsString().find(':') != std::string_view::npos;
+  t.Cite("147d04e2f8 9e2cc73d86");
   t.ExpectEq(made["spec"]["ipFamilies"], Arr({is_ipv6 ? "IPv6" : "IPv4"}), "the families of one that would like both");
+  t.Cite("1ef54cfb44 9e2cc73d86");
   Refused(t, service.With({"spec", "ipFamilies"}, Arr({is_ipv6 ? "IPv4" : "IPv6"})), "spec.ipFamilies[0]",
           "not configured on this cluster");
+  t.Cite("9e2cc73d86");
   Refused(t, service.With({"spec", "ipFamilyPolicy"}, "RequireDualStack"), "spec.ipFamilyPolicy",
           "not configured for dual-stack services");
 }
 
 BEHAVIOUR("services/address/is-allocated-and-unique") {
   std::set<std::string> addresses;
+  t.Cite("04a6400428 a118cf3c5b b91973d733");
   for (int i = 0; i < 8; ++i) {
     Value service = t.MustCreate(kServices, Service("s-" + std::to_string(i), Web()));
     t.Expect(!AddressOf(service).empty() && AddressOf(service) != "None", "the service has a clusterIP");
     t.ExpectEq(service["spec"]["clusterIPs"], Arr({service["spec"]["clusterIP"]}), "clusterIPs");
     addresses.insert(AddressOf(service));
   }
+  t.Cite("04a6400428 b91973d733");
   t.ExpectEq(addresses.size(), size_t{8}, "number of distinct addresses");
 }
 
@@ -128,12 +139,15 @@ BEHAVIOUR("services/address/is-immutable") {
 BEHAVIOUR("services/address/can-be-asked-for") {
   std::string address = AddressOf(t.MustCreate(kServices, Service("s", Web())));
   auto asking = [&](std::string_view name) { return Service(name, Web()).With({"spec", "clusterIP"}, address); };
+  t.Cite("e9d63b50c4");
   Refused(t, asking("early"), "spec.clusterIPs", "already allocated");
+  t.EndCitation();
   // A server that dies between deleting and releasing leaves the address taken, until a repair.
   t.Once([&] {
     t.MustDelete(kServices, "s");
     t.Sleep(200ms);
   });
+  t.Cite("e9d63b50c4");
   t.Eventually("the address can be requested once it is free",
                [&] { return t.Create(kServices, asking("again")).ok(); });
   t.ExpectEq(t.MustGet(kServices, "again")["spec"]["clusterIP"], address, "clusterIP");
@@ -160,14 +174,18 @@ BEHAVIOUR("services/address/a-dry-run-takes-none") {
 }
 
 BEHAVIOUR("services/address/lies-in-the-range") {
+  t.Cite("447fba39fa e9d63b50c4");
   Refused(t, Service("s", Web()).With({"spec", "clusterIP"}, DocumentationAddress(t, 9)), "spec.clusterIPs");
+  t.Cite("447fba39fa");
   Refused(t, Service("s", Web()).With({"spec", "clusterIP"}, "no-address"), "spec.clusterIPs[0]");
 }
 
 BEHAVIOUR("services/headless/has-no-address") {
   Value service = t.MustCreate(kServices, Service("s", Web()).With({"spec", "clusterIP"}, "None"));
+  t.Cite("193fc54121 614a59b1c5 a118cf3c5b ee840ae0c1 faacc2ac8d");
   t.ExpectEq(service["spec"]["clusterIP"], "None", "clusterIP");
   t.ExpectEq(service["spec"]["clusterIPs"], Arr({"None"}), "clusterIPs");
+  t.EndCitation();
   t.Step("it needs no port");
   t.MustCreate(kServices, Service("portless", Web()).With({"spec", "clusterIP"}, "None").Without({"spec", "ports"}));
   Refused(t, Service("with-address", Web()).Without({"spec", "ports"}), "spec.ports");
@@ -188,6 +206,7 @@ BEHAVIOUR("services/node-port/comes-from-the-range") {
   const Value low = WithPorts(TypedService("low", "NodePort"), {Obj({{"port", 80}, {"nodePort", 1}})});
   const auto [least, most] = RangeIn(t, t.MustFail(t.Create(kServices, low), 422, "Invalid").message());
   std::set<int64_t> ports;
+  t.Cite("1a0b7e9c30");
   for (int i = 0; i < 6; ++i) {
     Value service = t.MustCreate(kServices, TypedService("s-" + std::to_string(i), "NodePort"));
     int64_t port = NodePortOf(service).AsInt();
@@ -195,6 +214,7 @@ BEHAVIOUR("services/node-port/comes-from-the-range") {
     t.Expect(!AddressOf(service).empty(), "it has a clusterIP too");
     ports.insert(port);
   }
+  t.EndCitation();
   t.ExpectEq(ports.size(), size_t{6}, "number of distinct ports");
   Refused(t, low, "spec.ports[0].nodePort");
 }
@@ -254,7 +274,9 @@ BEHAVIOUR("services/address/comes-back-after-a-refusal") {
 
 BEHAVIOUR("services/node-port/stays-on-update") {
   Value port = NodePortOf(t.MustCreate(kServices, TypedService("s", "NodePort")));
+  t.Cite("20a1071ab1");
   Value service = t.MustGet(kServices, "s");
+  t.EndCitation();
   Value without = WithPorts(service, {service["spec"]["ports"][0].Without("nodePort")});
   t.ExpectEq(NodePortOf(t.MustUpdate(kServices, without)), port, "nodePort after an update without it");
 }

@@ -79,6 +79,7 @@ BEHAVIOUR("services/load-balancer/updates-keep-or-drop-its-fields") {
   t.ExpectInvalid(update("{healthCheckNodePort: 1}"), "spec.healthCheckNodePort");
   t.ExpectInvalid(update("{type: ClusterIP, allocateLoadBalancerNodePorts: true}"),
                   "spec.allocateLoadBalancerNodePorts");
+  t.Cite("0b25b4da0a 3784987c84 8b8d4d3b67 acc39f66b6 e3919c1d4b");
   for (const auto& [change, expected] : {
            std::pair("{externalTrafficPolicy: Cluster}", "[clusterIP, externalTrafficPolicy, loadBalancerClass]"),
            {"{allocateLoadBalancerNodePorts: true}",

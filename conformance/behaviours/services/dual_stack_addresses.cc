@@ -96,7 +96,9 @@ BEHAVIOUR("services/dual-stack/pods-have-both-families") {
   t.MustCreate(kPods, Pod("p"));
   const Value status = AwaitReadyPod(t, "p")["status"];
   t.ExpectEq(status["podIP"], ExpectBothFamilies(t, status["podIPs"], "podIPs")[0], "podIP");
+  t.Cite("95432f97e6");
   t.ExpectEq(status["hostIP"], ExpectBothFamilies(t, status["hostIPs"], "hostIPs")[0], "hostIP");
+  t.EndCitation();
   t.ExpectEq(FamilyOf(status["podIP"].AsString()), FamilyOf(status["hostIP"].AsString()), "the family of podIP");
 }
 
@@ -126,21 +128,36 @@ BEHAVIOUR("services/dual-stack/the-hosts-file-has-both-addresses") {
 
 BEHAVIOUR("services/dual-stack/a-service-has-one-family-unless-it-asks") {
   const auto [primary, second] = FamiliesOfCluster(t);
+  t.Cite("48a23f538a 6d0c6dc614");
   const Value plain = t.MustCreate(kServices, Service("plain", Web()));
+  t.Cite(
+      "17fb093662 1fdc4170c0 3eb096ae9a 48a23f538a 5457953393 6d0c6dc614 98791042aa 9e2cc73d86 a0d642aca0 c1a226f4eb");
   t.ExpectEq(plain["spec"]["ipFamilyPolicy"], "SingleStack", "ipFamilyPolicy");
   ExpectFamilies(t, plain, Arr({primary}));
+  t.Cite(
+      "1ef54cfb44 3eb096ae9a 48a23f538a 5457953393 6d0c6dc614 98791042aa 9e2cc73d86 9ebbf9971c a0d642aca0 c1a226f4eb");
   const Value other = t.MustCreate(kServices, With(Service("other", Web()), Obj({{"ipFamilies", Arr({second})}})));
   t.ExpectEq(other["spec"]["ipFamilyPolicy"], "SingleStack", "ipFamilyPolicy");
   ExpectFamilies(t, other, Arr({second}));
+  t.Cite("1ef54cfb44 48a23f538a 6d0c6dc614 9ebbf9971c");
   const Value both = With(Service("both", Web()), Obj({{"ipFamilies", Arr({primary, second})}}));
   ExpectRefused(t, t.Create(kServices, both), "spec.ipFamilyPolicy");
 }
 
 BEHAVIOUR("services/dual-stack/a-service-gets-both-families-in-its-order") {
   const auto [primary, second] = FamiliesOfCluster(t);
+  t.Cite(
+      "1006f63eb8 2bc4ee8b55 424dbd04d9 48a23f538a 5ae7138536 6d0c6dc614 76e9fffbba 8057a2cd76 9ddbc94e85 9e2cc73d86 "
+      "9ebbf9971c a0d642aca0 ac0ca8443a b76b1a2f4f c6e4995840");
   ExpectFamilies(t, t.MustCreate(kServices, DualStackService("requires")), Arr({primary, second}));
+  t.Cite(
+      "1006f63eb8 147d04e2f8 2bc4ee8b55 424dbd04d9 48a23f538a 5ae7138536 6d0c6dc614 76e9fffbba 8057a2cd76 9ddbc94e85 "
+      "9e2cc73d86 9ebbf9971c a0d642aca0 ac0ca8443a b76b1a2f4f c6e4995840");
   const Value prefers = With(Service("prefers", Web()), Obj({{"ipFamilyPolicy", "PreferDualStack"}}));
   ExpectFamilies(t, t.MustCreate(kServices, prefers), Arr({primary, second}));
+  t.Cite(
+      "2bc4ee8b55 424dbd04d9 48a23f538a 5ae7138536 6d0c6dc614 8057a2cd76 9ddbc94e85 9e2cc73d86 9ebbf9971c a0d642aca0 "
+      "ac0ca8443a b76b1a2f4f");
   const Value turned = With(DualStackService("turned"), Obj({{"ipFamilies", Arr({second})}}));
   ExpectFamilies(t, t.MustCreate(kServices, turned), Arr({second, primary}));
 }
@@ -166,8 +183,10 @@ BEHAVIOUR("services/dual-stack/an-address-of-either-family-is-given-once") {
 BEHAVIOUR("services/dual-stack/a-service-can-gain-the-second-family") {
   const auto [primary, second] = FamiliesOfCluster(t);
   const Value before = t.MustCreate(kServices, Service("s", Web()));
+  t.Cite("66221cdbc1");
   const Value after = t.Must(Change(t, "s", Obj({{"ipFamilyPolicy", "PreferDualStack"}})), "ask for both families");
   ExpectFamilies(t, after, Arr({primary, second}));
+  t.EndCitation();
   t.ExpectEq(after["spec"]["clusterIP"], before["spec"]["clusterIP"], "clusterIP");
   t.Step("replace it by a manifest that names neither addresses nor families");
   const Value replaced = t.MustUpdate(kServices, Service("s", Web()));
@@ -177,8 +196,10 @@ BEHAVIOUR("services/dual-stack/a-service-can-gain-the-second-family") {
 
 BEHAVIOUR("services/dual-stack/a-service-can-give-up-the-second-family") {
   const Value before = t.MustCreate(kServices, DualStackService("s"))["spec"];
+  t.Cite("66221cdbc1");
   const Value after = t.Must(Change(t, "s", Obj({{"ipFamilyPolicy", "SingleStack"}})), "ask for one family");
   ExpectFamilies(t, after, Arr({before["ipFamilies"][0]}));
+  t.EndCitation();
   t.ExpectEq(after["spec"]["clusterIP"], before["clusterIP"], "clusterIP");
   const Value next = With(Service("next", Web()), Obj({{"clusterIP", before["clusterIPs"][1]}}));
   t.Eventually("another Service can have the second address", [&] { return t.Create(kServices, next).ok(); });
@@ -189,12 +210,14 @@ BEHAVIOUR("services/dual-stack/families-do-not-change-by-accident") {
   const Value& families = spec["ipFamilies"];
   ExpectRefused(t, Change(t, "s", Obj({{"ipFamilies", Arr({families[0]})}})), "spec.ipFamilyPolicy");
   ExpectRefused(t, Change(t, "s", Obj({{"clusterIPs", Arr({spec["clusterIP"]})}})), "spec.ipFamilyPolicy");
+  t.Cite("66221cdbc1");
   t.ExpectError(Change(t, "s", Obj({{"ipFamilies", Arr({families[1], families[0]})}})), 422, "Invalid");
   const Value second_alone = Obj({{"ipFamilyPolicy", "SingleStack"},
                                   {"ipFamilies", Arr({families[1]})},
                                   {"clusterIP", spec["clusterIPs"][1]},
                                   {"clusterIPs", Arr({spec["clusterIPs"][1]})}});
   ExpectRefused(t, Change(t, "s", second_alone), "spec.clusterIPs[0]");
+  t.EndCitation();
   t.ExpectEq(t.MustGet(kServices, "s")["spec"], spec, "the Service");
 }
 

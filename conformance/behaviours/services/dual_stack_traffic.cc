@@ -44,6 +44,7 @@ Value PodsWith(const Value& labels) { return Arr({Obj({{"podSelector", Obj({{"ma
 
 BEHAVIOUR("services/dual-stack/pods-reach-each-other-by-both-families") {
   const Value status = Serve(t, Server("web"));
+  t.Cite("2542254950 ");
   for (const Value& node : t.MustList(client::kNodes)) {
     if (!node["spec"]["taints"].empty()) continue;
     const Asker asker{.spec = Obj({{"nodeName", NameOf(node)}})};
@@ -106,6 +107,7 @@ BEHAVIOUR("services/policies/a-block-is-of-one-family") {
   const auto to = [](const Value& block) { return Obj({{"to", Arr({Obj({{"ipBlock", block}})})}}); };
   const Asker selected{.labels = Friend()};
   t.MustCreate(kNetworkPolicies, Policy(Friend(), "Egress", to(Obj({{"cidr", "::/0"}}))));
+  t.Cite("8d7f9207da bd11b2fa4c");
   ExpectAnswers(t, At(addresses[0], "80"), {kNobody}, "all of IPv6 is none of IPv4", selected);
   ExpectAnswers(t, At(addresses[1], "80"), {"web"}, "it has the pod's IPv6 address", selected);
   const Value except = to(Obj({{"cidr", "::/0"}, {"except", Arr({addresses[1] + "/128"})}}));

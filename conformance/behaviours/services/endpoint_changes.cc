@@ -41,6 +41,7 @@ BEHAVIOUR("services/slices/say-when-their-pods-changed") {
     });
     t.EventuallyObject(kEndpoints, "s", what + ", in its Endpoints as well", holds);
   };
+  t.Cite("2d904c6351 fcdb342ca5");
   // A controller that restarts does not know what has changed, and gives the time of the Service again.
   t.Once([&] {
     const Value service = t.MustCreate(kServices, Service("s", labels));
@@ -74,9 +75,12 @@ BEHAVIOUR("services/endpoints/hold-a-thousand-addresses") {
              endpoints["metadata"]["annotations"]["endpoints.kubernetes.io/over-capacity"] == mark;
     };
   };
+  t.Cite("22582ae701 3f4600b16e 41f3f3d244 90b0503d24");
   t.EventuallyObject(kEndpoints, "s", "a thousand addresses, and the annotation that there are more",
                      holds(1000, "truncated"));
+  t.EndCitation();
   t.MustDelete(kPods, "p0", {.grace_period_seconds = 0});
+  t.Cite("0d0bdff683 5936c7eae4");
   t.EventuallyObject(kEndpoints, "s", "without the last one, no annotation", holds(1000, Value()));
 }
 
@@ -198,9 +202,11 @@ BEHAVIOUR("services/endpoints/list-each-port-in-one-subset") {
     const size_t pods = subset["ports"][0]["name"] == Value("web") ? 2 : 1;
     return subset["ports"].size() == 1 && subset["addresses"].size() == pods;
   };
+  t.Cite("2c057a4559 4a38f21868");
   t.EventuallyObject(kEndpoints, "s", "each port has one subset with all its pods", [&](const Value& now) {
     return now["subsets"].size() == 2 && std::ranges::all_of(now["subsets"].items(), has_one_port_and_its_pods);
   });
+  t.EndCitation();
   for (const char* name : {"metrics", "other"}) t.MustDelete(kPods, name, {.grace_period_seconds = 0});
 }
 

@@ -84,19 +84,27 @@ BEHAVIOUR("services/slices/tell-whose-they-are") {
   Value service = t.MustCreate(kServices, Service("s", Web()));
   t.MustCreate(kPods, Pod("p", Web()));
   Value pod = AwaitReadyPod(t, "p");
+  t.Cite("093c614286 130fba80a4 57dfbc8828 b1fe616dd0 fb109cad35");
   AwaitEndpoint(t, "p", {true, true, false}, "the pod is a ready endpoint");
+  t.Cite("093c614286 b1fe616dd0 fb109cad35");
   auto [slice, endpoint] = ToldOf(t, "s", "p");
+  t.Cite("f4f02e86c7 fb109cad35");
   t.ExpectEq(slice["metadata"]["labels"]["endpointslice.kubernetes.io/managed-by"], "endpointslice-controller.k8s.io",
              "the manager");
+  t.Cite("5fdfcd70a5 fb109cad35");
   t.ExpectEq(ControllerOf(slice)["uid"], UidOf(service), "the owner's uid");
+  t.EndCitation();
   t.ExpectEq(slice["addressType"], service["spec"]["ipFamilies"][0], "addressType");
   t.ExpectEq(endpoint["addresses"].size(), size_t{1}, "number of the endpoint's addresses");
   const Value address = endpoint["addresses"][0];
   const auto addresses = pod["status"]["podIPs"].items();
   t.Expect(std::ranges::any_of(addresses, [&](const Value& each) { return each["ip"] == address; }),
            "the endpoint's address is the pod's");
+  t.Cite("ef1080adfb");
   t.ExpectEq(endpoint["nodeName"], pod["spec"]["nodeName"], "the endpoint's node");
+  t.Cite("cd43f8cd7a");
   t.ExpectEq(endpoint["targetRef"]["uid"], UidOf(pod), "the endpoint's pod");
+  t.EndCitation();
   t.ExpectEq(slice["ports"][0]["port"], 80, "port");
   t.ExpectEq(slice["ports"][0]["protocol"], "TCP", "protocol");
 }
@@ -108,13 +116,17 @@ BEHAVIOUR("services/slices/follow-readiness") {
   t.MustCreate(kServices, Service("s", Web()));
   t.MustCreate(kPods, Pod("good", Web(), {"stubborn"}));
   t.MustCreate(kPods, WithProbe(Pod("bad", Web()), "readinessProbe", "false", 1));
+  t.Cite("5ed84213a3 93db12bdab b714be5022 de451a0b64");
   AwaitEndpoint(t, "good", {true, true, false}, "the ready pod is ready and serving");
   AwaitEndpoint(t, "bad", {false, false, false}, "the other one is neither");
+  t.Cite("5ed84213a3 93db12bdab");
   t.Step("delete the ready pod, which is slow to stop");
   client::DeleteOptions slowly;
   slowly.grace_period_seconds = 60;
   t.MustDelete(kPods, "good", slowly);
+  t.Cite("2533d0eb7f 373726b6cb 5ed84213a3 93db12bdab a0897f9043 bf278c5231 f01e33d8fe");
   AwaitEndpoint(t, "good", {false, true, true}, "it is terminating and serving, and not ready");
+  t.EndCitation();
   client::DeleteOptions now;
   now.grace_period_seconds = 0;
   t.MustDelete(kPods, "good", now);
@@ -124,6 +136,7 @@ BEHAVIOUR("services/slices/follow-readiness") {
 BEHAVIOUR("services/slices/can-publish-unready-pods") {
   t.MustCreate(kServices, Service("s", Web()).With({"spec", "publishNotReadyAddresses"}, true));
   t.MustCreate(kPods, WithProbe(Pod("bad", Web()), "readinessProbe", "false", 1));
+  t.Cite("cf5198b29a");
   AwaitEndpoint(t, "bad", {true, false, false}, "the endpoint is ready and not serving");
 }
 
@@ -186,8 +199,10 @@ BEHAVIOUR("services/slices/hold-a-hundred-endpoints") {
     const Value status = Obj({{"podIP", address}, {"podIPs", Arr({Obj({{"ip", address}})})}});
     t.Must(t.Patch(kPods, name, client::PatchType::kMerge, Obj({{"status", status}}), "status"), "say its address");
   }
+  t.Cite("18f6ec2c1d 8f5f8d2457 c267b702fd");
   t.Eventually("one slice is full, and another has the last pod",
                [&] { return count_endpoints() == kPodsOfWeb && (found.back() == 100 || IsRemote(t)); });
+  t.Cite("18f6ec2c1d c267b702fd");
   if (found.back() != 100) t.NotApplicable("the controller manager runs with another --max-endpoints-per-slice");
 }
 
@@ -214,6 +229,7 @@ BEHAVIOUR("services/slices/follow-labels") {
   t.MustCreate(kServices, Service("s", Web()));
   t.MustCreate(kPods, Pod("p", Obj({{"app", "other"}})));
   AwaitReadyPod(t, "p");
+  t.Cite("1b70c174b0 4a6c45ece6 620a50e622");
   t.Expect(EndpointOf(t, "s", "p").is_null(), "a pod with other labels is not an endpoint");
   auto label = [&](std::string_view app) {
     t.MustPatch(kPods, "p", client::PatchType::kMerge, Obj({{"metadata", Obj({{"labels", Obj({{"app", app}})}})}}));
@@ -234,6 +250,7 @@ BEHAVIOUR("services/slices/resolve-named-ports-pod-by-pod") {
   t.MustCreate(kPods, WithNamedPort(Pod("b", Web()), "http", 9090));
   t.MustCreate(kPods, WithNamedPort(Pod("c", Web()), "metrics", 7070));
   for (const char* pod : {"a", "b", "c"}) AwaitReadyPod(t, pod);
+  t.Cite("dbf99a6755");
   t.Eventually("each pod has its own port number", [&] {
     std::map<std::string, int64_t> numbers;
     for (const Value& slice : SlicesOf(t, "s")) {
@@ -274,6 +291,7 @@ BEHAVIOUR("services/slices/none-without-selector") {
   t.MustCreate(kServices, Service("s", Web()));
   t.MustCreate(kPods, Pod("p", Web()));
   AwaitEndpoint(t, "p", {true, true, false}, "the other service has its endpoint");
+  t.Cite("149b536ec8");
   t.Expect(SlicesOf(t, "bare").empty(), "the service without selector has no slice");
   t.ExpectError(t.Get(kEndpoints, "bare"), 404, "NotFound");
   t.Step("Endpoints created by a user are kept");
@@ -338,9 +356,11 @@ BEHAVIOUR("services/endpoints/list-ready-and-unready-pods") {
   std::string bad = t.EventuallyObject(kPods, "bad", "it has an address",
                                        [](const Value& p) { return !p["status"]["podIP"].empty(); })["status"]["podIP"]
                         .str();
+  t.Cite("17cb212b71 51e2c28ca2");
   Value endpoints = t.EventuallyObject(kEndpoints, "s", "both addresses are listed", [&](const Value& e) {
     return Addresses(e, "addresses") == std::set{good} && Addresses(e, "notReadyAddresses") == std::set{bad};
   });
+  t.EndCitation();
   t.ExpectEq(endpoints["subsets"][0]["ports"][0]["port"], 80, "port");
   t.ExpectEq(endpoints["subsets"][0]["addresses"][0]["targetRef"]["name"], "good", "the pod of the address");
 }
@@ -383,8 +403,10 @@ BEHAVIOUR("services/slices/mirror-endpoints-made-by-hand") {
   const Value slice = await("192.0.2.7");
   t.ExpectEq(slice["ports"][0]["port"], 8080, "its port");
   t.ExpectEq(ControllerOf(slice)["uid"], UidOf(endpoints), "its owner's uid");
+  t.Cite("f4f02e86c7");
   t.ExpectEq(slice["metadata"]["labels"]["endpointslice.kubernetes.io/managed-by"],
              "endpointslicemirroring-controller.k8s.io", "its manager");
+  t.EndCitation();
   t.MustUpdate(kEndpoints, with("192.0.2.8"));
   await("192.0.2.8");
   t.Step("set the label that disables mirroring");
@@ -432,8 +454,11 @@ BEHAVIOUR("services/slices/tell-the-zone-and-who-is-near") {
   t.MustCreate(kPods, WithLabels(PodFor("p", node), Web()));
   AwaitBound(t, "p");
   ReportReadyWithoutKubelet(t);
+  t.Cite("ef1080adfb");
   t.ExpectEq(EndpointOf(t, "s", "p")["zone"], "east", "the endpoint's zone");
+  t.Cite("2f8594edf3");
   t.ExpectEq(EndpointOf(t, "s", "p")["hints"]["forZones"], Arr({Obj({{"name", "east"}})}), "its zone hint");
+  t.EndCitation();
   t.MustPatch(kServices, "s", client::PatchType::kMerge, Obj({{"spec", Obj({{"trafficDistribution", Value()}})}}));
   t.Eventually("it has no zone hint", [&] { return !EndpointOf(t, "s", "p").Has("hints"); });
 }

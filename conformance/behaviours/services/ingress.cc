@@ -148,6 +148,7 @@ BEHAVIOUR("services/ingress/exact-path-matches-only-itself") {
   const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
   const Value paths = Arr({PathRule("Exact", "/cart", "web"), PathRule("Exact", "/help/", "web")});
+  t.Cite("5ae3afbfdd 62c9b261ce 8df594cc03 bbffdcd300 cff16d75d3");
   ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(host, paths)}))),
                {{{host, "/cart"}, "web"},
                 {{host, "/cart?item=1"}, "web"},
@@ -163,6 +164,9 @@ BEHAVIOUR("services/ingress/prefix-matches-whole-path-elements") {
   const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
   const Value paths = Arr({PathRule("Prefix", "/cart", "web"), PathRule("Prefix", "/help/pay/", "web")});
+  t.Cite(
+      "394d6fa564 3bb3528e24 40a09a51e5 427623eb8f 4c231d43c5 5ae3afbfdd 62c9b261ce 7435738f67 8848456d21 8df594cc03 "
+      "a98015f419 bd3e96091b c652031809 cdcca5aa23 dcaa8fdf73 ec182699c9");
   ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(host, paths)}))),
                {{{host, "/cart"}, "web"},
                 {{host, "/cart/"}, "web"},
@@ -179,6 +183,9 @@ BEHAVIOUR("services/ingress/longest-path-wins-then-exact") {
   CreateApps(t, {"short", "long", "exact"});
   const Value paths = Arr({PathRule("Prefix", "/", "short"), PathRule("Prefix", "/cart/pay", "long"),
                            PathRule("Exact", "/cart/pay", "exact"), PathRule("Prefix", "/cart", "short")});
+  t.Cite(
+      "18ff4caa01 1f44335403 284bdccc03 55356fd9ed 68a253b9b3 7756fc547f 7cf1409cf1 821a06c08b 8e101ad308 b35da670c0 "
+      "c3efe64358 d558298558 f808a75844");
   ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(host, paths)}))),
                {{{host, "/cart/1"}, "short"},
                 {{host, "/cart/pay/card"}, "long"},
@@ -191,6 +198,7 @@ BEHAVIOUR("services/ingress/implementation-specific-path-matches-itself") {
   const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
   const Value paths = Arr({PathRule("ImplementationSpecific", "/cart", "web")});
+  t.Cite("5ae3afbfdd 8df594cc03");
   ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(host, paths)}))),
                {{{host, "/cart"}, "web"}, {{host, "/other"}, "404"}});
 }
@@ -200,6 +208,9 @@ BEHAVIOUR("services/ingress/routes-by-host") {
   CreateApps(t, {"shop", "blog", "any"});
   const Value rules = Arr({HostRule("", Arr({PathRule("Prefix", "/any", "any")})), WholeHost(host, "shop"),
                            WholeHost("blog." + DomainOf(t), "blog")});
+  t.Cite(
+      "36f70bf400 5ec65944a2 6e184c23c5 95e4c76867 964df76e44 c8f2d05ac0 cc2beb9e93 ecd5b207e9 f5ac0a586e f97ffa6cd4 "
+      "fa71a28f87");
   ExpectRoutes(t, Expose(t, IngressWith(rules)),
                {{{host}, "shop"},
                 {{"blog." + DomainOf(t)}, "blog"},
@@ -212,6 +223,7 @@ BEHAVIOUR("services/ingress/routes-by-host") {
 BEHAVIOUR("services/ingress/wildcard-covers-one-label") {
   const std::string host = SiteOf(t);
   CreateApps(t, {"wild", "shop"});
+  t.Cite("203081a480 36e6e62846 93b5f1aa5f ca9316582b dc5c92ebfe fa5e4fbfe7");
   ExpectRoutes(t, Expose(t, IngressWith(Arr({WholeHost("*." + DomainOf(t), "wild"), WholeHost(host, "shop")}))),
                {{{"blog." + DomainOf(t)}, "wild"},
                 {{host}, "shop"},
@@ -223,9 +235,12 @@ BEHAVIOUR("services/ingress/default-backend-gets-the-rest") {
   const std::string host = SiteOf(t);
   CreateApps(t, {"rest", "cart"});
   const Value ingress = Expose(t, IngressTo("rest"));
+  t.Cite("200b9222af 835da8ba95");
   ExpectRoutes(t, ingress, {{{host, "/cart"}, "rest"}, {{"192.0.2.1"}, "rest"}});
+  t.Cite("835da8ba95");
   const Value rules = Arr({HostRule(host, Arr({PathRule("Prefix", "/cart", "cart")}))});
   t.MustPatch(kIngresses, kIngressName, client::PatchType::kMerge, IngressWith(rules));
+  t.Cite("643a3efa67 835da8ba95 d0c874bd98 fb387ae905");
   ExpectRoutes(t, ingress,
                {{{host, "/cart"}, "cart"}, {{host, "/other"}, "rest"}, {{"blog." + DomainOf(t), "/cart"}, "rest"}});
 }
@@ -239,7 +254,9 @@ BEHAVIOUR("services/ingress/follows-changes-and-deletion") {
   ExpectRoutes(t, ingress, {{{host}, "old"}});
   ExpectRoutes(t, other, {{{"blog." + DomainOf(t)}, "old"}});
   t.MustPatch(kIngresses, kIngressName, client::PatchType::kMerge, IngressWith(Arr({WholeHost(host, "new")})));
+  t.Cite("2da12abacc");
   ExpectRoutes(t, ingress, {{{host}, "new"}});
+  t.EndCitation();
   t.MustDelete(kIngresses, kIngressName);
   // Its address may go with it.
   t.Eventually("the deleted Ingress leads to no pod", [&] { return Visit(t, ingress, {host}) != "new"; });
@@ -261,6 +278,7 @@ BEHAVIOUR("services/ingress/finds-the-port-by-name-or-number") {
   const Value ports = Arr({Obj({{"name", "other"}, {"port", 80}, {"targetPort", 8000}}),
                            Obj({{"name", "page"}, {"port", 81}, {"targetPort", 8001}})});
   t.MustCreate(client::kServices, Service("web", Web()).With({"spec", "ports"}, ports));
+  t.Cite("50ab63b74e 712662c490 a2b6ea8ee3 c113a0bbbd");
   ExpectRoutes(t, ingress, {{{host, "/name"}, "web"}, {{host, "/number"}, "web"}});
   t.Expect(Visit(t, ingress, {host, "/target"}) != "web", "a number is a port of the Service, not of the pod");
 }
@@ -374,7 +392,9 @@ BEHAVIOUR("services/ingress/chooses-the-certificate-by-server-name") {
   const Value ingress = Expose(t, IngressWith(rules).With({"spec", "tls"}, tls));
   const std::vector<Routed> secure = {{{.host = host, .ca_pem = shop.ca_pem}, "web"},
                                       {{.host = blog, .ca_pem = wild.ca_pem}, "web"}};
+  t.Cite("2fcf5c44bb 64082ddcdf 9ae9a8e3ce cc2beb9e93 f97ffa6cd4");
   ExpectRoutes(t, ingress, secure);
+  t.EndCitation();
   if (IsRemote(t)) return;  // Kubernetes does not say what a missing Secret leads to
   t.Step("add a host whose Secret is missing");
   const Value more = IngressTo("web").With({"spec", "tls"}, Arr({TlsEntry("example.org", "missing"), tls[0], tls[1]}));
@@ -386,6 +406,7 @@ BEHAVIOUR("services/ingress/takes-up-a-renewed-certificate") {
   const std::string host = SiteOf(t);
   const SiteCertificate first = CertificateOf(t, host);
   const Value ingress = ExposeSecurely(t, first);
+  t.Cite("118b0528e3");
   ExpectRoutes(t, ingress, {{{.host = host, .ca_pem = first.ca_pem}, "web"}});
   const SiteCertificate second = CertificateOf(t, host);
   t.MustPatch(client::kSecrets, "tls", client::PatchType::kMerge, TlsSecret("tls", second));
@@ -406,8 +427,10 @@ BEHAVIOUR("services/ingress/speaks-http2") {
 BEHAVIOUR("services/ingress/leaves-other-classes-alone") {
   const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
+  t.Cite("ac1dfbaf85");
   const std::string other = NameOf(
       t.MustCreate(kIngressClasses, Named(t.UniqueName("other")).With({"spec", "controller"}, "example.com/nobody")));
+  t.EndCitation();
   const auto of_host = [&t](const std::string& name) {
     return IngressWith(Arr({WholeHost(name + "." + DomainOf(t), "web")})).With({"metadata", "name"}, name);
   };
@@ -415,6 +438,7 @@ BEHAVIOUR("services/ingress/leaves-other-classes-alone") {
   t.MustCreate(kIngresses, of_host("unknown").With({"spec", "ingressClassName"}, "no-such-class"));
   t.MustCreate(kIngresses, WithClassAnnotation(of_host("annotated"), other));
   const Value ingress = Expose(t, of_host("shop"));
+  t.Cite("0a8d5a25d2 14dddbf361 ba83841959");
   ExpectRoutes(t, ingress,
                {{{host}, "web"},
                 {{"other." + DomainOf(t)}, "404"},
@@ -429,8 +453,10 @@ BEHAVIOUR("services/ingress/leaves-other-classes-alone") {
 BEHAVIOUR("services/ingress/has-an-address-while-it-is-served") {
   const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
+  t.Cite("09a1d9bbf5 3a3aba98e4 b189beb01c d97946209f");
   const Value ingress = ExposeWeb(t);
   ExpectRoutes(t, ingress, {{{host}, "web"}});
+  t.EndCitation();
   t.MustPatch(kIngresses, kIngressName, client::PatchType::kMerge,
               Obj({{"spec", Obj({{"ingressClassName", "no-such-class"}})}}));
   t.EventuallyObject(kIngresses, kIngressName, "with another class it loses the address", [](const Value& now) {
@@ -440,8 +466,11 @@ BEHAVIOUR("services/ingress/has-an-address-while-it-is-served") {
 }
 
 BEHAVIOUR("services/ingress/gets-the-default-class") {
+  t.Cite("0185fa7011 83a6cb6f78 e8ae1178ca");
   t.ExpectEq(ClassGivenTo(t, IngressTo("web")), Value(), "the class while none is the default");
+  t.Cite("0185fa7011 94f69e9dc1 d37b90e1c5 e8ae1178ca");
   AwaitDefaultClass(t, CreateDefaultClass(t, "default"));
+  t.Cite("94f69e9dc1");
   t.ExpectEq(ClassGivenTo(t, IngressTo("web").With({"spec", "ingressClassName"}, "own")), "own",
              "the class of one that names it");
   t.ExpectEq(ClassGivenTo(t, WithClassAnnotation(IngressTo("web"), "own")), Value(),

@@ -141,6 +141,7 @@ void ExpectHealth(Context& t, const std::string& address, int status, int endpoi
 
 BEHAVIOUR("services/load-balancer/address-leads-to-its-pods") {
   CreateServers(t, {"a", "b"});
+  t.Cite("0192dbfef5 21895f7222 53056faa16 8f0efb653b 954be9f5e3 963ea0466f c4e86898ed e653a47dc1 f4822e4dac");
   const std::string address = IsRemote(t) ? BalanceAnywhere(t) : Balance(t, "", {});
   // The name of a cloud's load balancer may take minutes to resolve.
   if (IsRemote(t))
@@ -155,19 +156,23 @@ BEHAVIOUR("services/load-balancer/external-ips-lead-to-its-pods") {
       t.Create(client::kServices, Service(kBalanced, Web()).With({"spec", "externalIPs"}, Arr({"198.51.100.7"})));
   if (t.Must(made, "create the Service")["spec"]["ipFamilies"][0] == Value("IPv6"))
     t.NotApplicable("Services are of IPv6 here");
+  t.Cite("e5f32b173f");
   ExpectAnswers(t, "198.51.100.7:80", {"a"}, "the pod answers at the external IP");
 }
 
 BEHAVIOUR("services/load-balancer/has-a-finalizer") {
   Balance(t, "", {});
+  t.Cite("50ee15b9dc");
   t.ExpectEq(t.MustGet(client::kServices, kBalanced).At({"metadata", "finalizers"}),
              Arr({"service.kubernetes.io/load-balancer-cleanup"}), "metadata.finalizers");
+  t.EndCitation();
   t.MustDelete(client::kServices, kBalanced);
   t.EventuallyGone(client::kServices, kBalanced);
 }
 
 BEHAVIOUR("services/load-balancer/admits-only-its-source-ranges") {
   const std::string address = Balance(t, "", {"a"});
+  t.Cite("8b4b643634");
   ExpectAnswers(t, address, {"a"}, "a pod reaches it");
   AllowSources(t, Arr({"203.0.113.0/24"}));
   ExpectAnswers(t, address, {kNobody}, "a pod outside of the ranges does not");
@@ -177,6 +182,7 @@ BEHAVIOUR("services/load-balancer/admits-only-its-source-ranges") {
 
 BEHAVIOUR("services/load-balancer/health-check-port-counts-local-endpoints") {
   const HealthPort ports = BalanceLocally(t);
+  t.Cite("6e0914489b d6033d3104 f7bae2b856");
   ExpectHealth(t, ports.with_pod, 200, 1);
   ExpectHealth(t, ports.without, 503, 0);
   t.MustDelete(client::kPods, "a");

@@ -63,7 +63,11 @@ BEHAVIOUR("services/dns/resolves-a-service") {
   Resolver dns(t);
   const std::string name = dns.NameOf("s");
   const std::string address = t.MustCreate(kServices, Service("s", Web()))["spec"]["clusterIP"].str();
+  t.Cite(
+      "0a2a2f70f9 0cb1390ac7 152bd66660 25f854ed9a 27ba257c30 5278d6b60e 6d46621c4f 84c4d67541 8d1560eb5d a14a939d2d "
+      "e4368e95c4");
   AwaitAnswer(t, dns, name, TypeOf(address), {address});
+  t.EndCitation();
   t.Step("delete the Service, and with it its name");
   t.MustDelete(kServices, "s");
   AwaitAnswer(t, dns, name, TypeOf(address), {"NXDOMAIN"});
@@ -80,6 +84,7 @@ BEHAVIOUR("services/dns/names-ports") {
   Resolver dns(t);
   t.MustCreate(kServices, Service("s", Web()).With({"spec", "ports"}, ports));
   const std::string name = dns.NameOf("s");
+  t.Cite("62d064478b c2318bc917");
   AwaitAnswer(t, dns, "_http._tcp." + name, "SRV", {"0 100 80 " + name});
   AwaitAnswer(t, dns, "_admin._tcp." + name, "SRV", {"0 100 81 " + name});
 }
@@ -99,10 +104,12 @@ BEHAVIOUR("services/dns/headless-is-its-ready-pods") {
   const std::string ready = AddressOf(AwaitReadyPod(t, "a"));
   const std::string unready = AddressOf(AwaitPhase(t, "b", "Running"));
   const std::string name = dns.NameOf("s");
+  t.Cite("0a26a8a0c8 a063a714ed eb5b3fa19f ee840ae0c1 faacc2ac8d");
   AwaitAnswer(t, dns, name, TypeOf(ready), {ready});
   t.Step("another pod gets ready");
   t.MustCreate(kPods, Pod("c", Web()));
   AwaitAnswer(t, dns, name, TypeOf(ready), {ready, AddressOf(AwaitReadyPod(t, "c"))});
+  t.EndCitation();
   t.Always("the unready pod is not included", [&] {
     const Words told = dns.Ask(name, TypeOf(ready));
     return std::ranges::find(told, unready) == told.end();
@@ -118,7 +125,9 @@ BEHAVIOUR("services/dns/headless-pods-have-names") {
   t.MustCreate(kPods, pod.With({"metadata", "name"}, "q").With({"spec", "subdomain"}, "other"));
   const std::string address = AddressOf(AwaitReadyPod(t, "p"));
   AwaitReadyPod(t, "q");
+  t.Cite("06abe3c049 19a61b8f57 3e1a611a49 3e5b94efea");
   AwaitAnswer(t, dns, "first." + dns.NameOf("s"), TypeOf(address), {address});
+  t.EndCitation();
   AwaitAnswer(t, dns, DnsReverse(address), "PTR", {"first." + dns.NameOf("s")});
 }
 
@@ -129,6 +138,7 @@ BEHAVIOUR("services/dns/external-name-is-an-alias") {
                              {"spec", Obj({{"type", "ExternalName"}, {"externalName", "db.example.com"}})}});
   Resolver dns(t);
   t.MustCreate(kServices, service);
+  t.Cite("3b59c7eb53 3f46efc659 cbd2fc8f8e e45fd62290 eee3f716de");
   AwaitAnswer(t, dns, dns.NameOf("e"), "CNAME", {"db.example.com"});
 }
 
@@ -150,7 +160,9 @@ BEHAVIOUR("services/dns/pods-have-names") {
   }
   std::string label = address;
   std::ranges::replace(label, '.', '-');
+  t.Cite("0cb1390ac7 27ba257c30 2f04f390f5 9460b9c882");
   AwaitAnswer(t, dns, label + "." + t.ns() + ".pod." + dns.domain(), "A", {address});
+  t.EndCitation();
   const std::string elsewhere = label + ".no-such-namespace.pod." + dns.domain();
   t.Eventually("A of " + elsewhere + " is NXDOMAIN", [&] {
     const Words answer = dns.Ask(elsewhere, "A");
@@ -209,14 +221,18 @@ BEHAVIOUR("services/dns/short-names-are-found-from-pods") {
     }
   };
   const std::string pod = AddressOf(AwaitReadyPod(t, "web"));
+  t.Cite("0a2a2f70f9 5278d6b60e 6b7ee9c929 98e9de21b7 ea817bddb0");
   for (const std::string& rest : {std::string(), "." + t.ns(), "." + t.ns() + ".svc"}) {
     expect("s" + rest, TypeOf(address), address);
     expect("h" + rest, TypeOf(pod), pod);
   }
+  t.EndCitation();
   expect("_http._tcp.s." + t.ns() + ".svc", "SRV", "0 100 80 " + dns.NameOf("s"));
   t.Step("the API server");
+  t.Cite("75fbc56ecc c583fe6832");
   const std::string api =
       t.Must(t.GetAt({kServices, "default", "kubernetes", ""}), "get it")["spec"]["clusterIP"].str();
+  t.Cite("41b13d6688 75fbc56ecc c583fe6832");
   expect("kubernetes.default", TypeOf(api), api);
 }
 
@@ -224,10 +240,12 @@ BEHAVIOUR("services/dual-stack/a-service-has-a-name-for-both-addresses") {
   Resolver dns(t);
   const std::string name = dns.NameOf("s");
   const Value addresses = t.MustCreate(kServices, DualStackService("s"))["spec"]["clusterIPs"];
+  t.Cite("8d1560eb5d");
   for (const std::string& address : ExpectBothFamilies(t, addresses, "clusterIPs")) {
     AwaitAnswer(t, dns, name, TypeOf(address), {address});
     AwaitAnswer(t, dns, DnsReverse(address), "PTR", {name});
   }
+  t.EndCitation();
   t.Step("give up the second family");
   t.MustPatch(kServices, "s", client::PatchType::kMerge, Obj({{"spec", Obj({{"ipFamilyPolicy", "SingleStack"}})}}));
   AwaitAnswer(t, dns, name, TypeOf(addresses[1].AsString()), {});
@@ -239,6 +257,7 @@ BEHAVIOUR("services/dual-stack/headless-pods-have-names-in-both-families") {
   t.MustCreate(kServices, DualStackService("s").With({"spec", "clusterIP"}, "None"));
   t.MustCreate(kPods, Pod("p", Web()).With({"spec", "hostname"}, "first").With({"spec", "subdomain"}, "s"));
   const std::string name = dns.NameOf("s");
+  t.Cite("a063a714ed");
   for (const std::string& address : ExpectBothFamilies(t, AwaitReadyPod(t, "p")["status"]["podIPs"], "podIPs")) {
     AwaitAnswer(t, dns, name, TypeOf(address), {address});
     AwaitAnswer(t, dns, "first." + name, TypeOf(address), {address});

@@ -57,7 +57,9 @@ BEHAVIOUR("services/traffic/udp-flows-follow-the-endpoints") {
   t.Step("send datagrams before the Service has an endpoint");
   StartFlows(t, cluster_ip, node_port, "a");
   PatchOneLabel(t, kPods, "a", "role", "server");
+  t.Cite("8623e3ee17");
   AwaitFlows(t, "a");
+  t.EndCitation();
   t.Step("send datagrams while another pod replaces the endpoint");
   StartFlows(t, cluster_ip, node_port, "b");
   PatchOneLabel(t, kPods, "b", "role", "server");
@@ -81,9 +83,11 @@ BEHAVIOUR("services/traffic/labels-turn-the-proxy-off") {
   for (const auto& [resource, label] : {std::pair(&kEndpointSlices, "service.kubernetes.io/headless"),
                                         std::pair(&kServices, "service.kubernetes.io/service-proxy-name")}) {
     PatchOneLabel(t, *resource, "s", label, "other");
+    t.Cite("25cc8c114d");
     ExpectAnswers(t, host, {kNobody}, "nothing answers with the label " + std::string(label));
     PatchOneLabel(t, *resource, "s", label, Value());
     ExpectAnswers(t, host, {"a"}, "the pod answers again without the label");
+    t.EndCitation();
   }
 }
 
@@ -98,7 +102,9 @@ BEHAVIOUR("services/load-balancer/proxy-health-drains-a-node") {
     });
   };
   constexpr char kTaint[] = "ToBeDeletedByClusterAutoscaler";
+  t.Cite("06818f62f6 6e5041d81d fac78e5f29");
   await_status("/healthz", 200);
+  t.Cite("06818f62f6");
   AddTaint(t, node, Obj({{"key", kTaint}, {"effect", "NoSchedule"}}));
   await_status("/healthz", 503);
   await_status("/livez", 200);

@@ -38,10 +38,15 @@ BEHAVIOUR("services/policies/close-the-pods-they-select") {
   const std::string web = Serve(t, "web");
   t.MustCreate(kPods, WithLabels(Server("open"), Obj({{"app", "open"}})));
   const std::string open = At(AddressOf(t, "open"), "80");
+  t.Cite("13fff1f4ad 5c3e2c2b93 b727fb470d e001e11ef7");
   ExpectAnswers(t, web, {"web"}, "without a policy everybody may connect");
+  t.Cite("13fff1f4ad 5c3e2c2b93 ae7cc9f5aa b727fb470d e001e11ef7");
   t.MustCreate(kNetworkPolicies, Policy("closed", Web(), "Ingress", Value::EmptyArray()));
+  t.Cite("13fff1f4ad 2d5b5ce179 5c3e2c2b93 ae7cc9f5aa b727fb470d e001e11ef7");
   ExpectAnswers(t, web, {kNobody}, "nobody reaches the selected pod");
+  t.Cite("13fff1f4ad 5c3e2c2b93 ae7cc9f5aa b727fb470d e001e11ef7");
   ExpectAnswers(t, open, {"open"}, "the other pod stays open");
+  t.Cite("13fff1f4ad 5c3e2c2b93 e001e11ef7");
   t.MustDelete(kNetworkPolicies, "closed");
   ExpectAnswers(t, web, {"web"}, "without the policy everybody may connect again");
 }
@@ -51,6 +56,7 @@ BEHAVIOUR("services/policies/allow-pods-by-their-labels") {
   const std::string web = Serve(t, "web");
   const Value rule = Obj({{"from", Arr({PodsWith(Friend())})}});
   t.MustCreate(kNetworkPolicies, Policy("friends", Web(), "Ingress", Arr({rule})));
+  t.Cite("b784fdae33");
   ExpectAnswers(t, web, {kNobody}, "strangers do not reach it");
   ExpectAnswers(t, web, {"web"}, "friends do", {.labels = Friend()});
 }
@@ -59,7 +65,9 @@ BEHAVIOUR("services/policies/allow-namespaces-by-their-labels") {
   t.KeepContainersAlive();
   const std::string web = Serve(t, "web");
   const Value peer = Obj({{"namespaceSelector", Select(Friend())}, {"podSelector", Select(Friend())}});
+  t.Cite("7d3c86c727");
   t.MustCreate(kNetworkPolicies, Policy("friends", Web(), "Ingress", Arr({Obj({{"from", Arr({peer})}})})));
+  t.Cite("7d3c86c727 d13a759a92");
   ExpectAnswers(t, web, {kNobody}, "the namespace has not the label", {.labels = Friend()});
   const auto label = [&](const Value& value) {
     const Value labels = Obj({{"metadata", Obj({{"labels", Obj({{"friend", value}})}})}});
@@ -76,10 +84,14 @@ BEHAVIOUR("services/policies/add-up") {
   t.KeepContainersAlive();
   const std::string web = Serve(t, "web");
   Close(t);
+  t.Cite("35f4c8718a 39bf0ca154 61e07b8dc3 69ffeda1ae b727fb470d b7dc820bf7");
   ExpectAnswers(t, web, {kNobody}, "a policy without rules allows nobody", {.labels = Friend()});
+  t.Cite("35f4c8718a 39bf0ca154 61e07b8dc3 b727fb470d");
   const Value rule = Obj({{"from", Arr({PodsWith(Friend())})}});
   t.MustCreate(kNetworkPolicies, Policy("friends", Web(), "Ingress", Arr({rule})));
+  t.Cite("0db664c2f8 35f4c8718a 39bf0ca154 61e07b8dc3 b727fb470d");
   ExpectAnswers(t, web, {"web"}, "what another policy allows is allowed", {.labels = Friend()});
+  t.Cite("35f4c8718a 39bf0ca154 61e07b8dc3 b727fb470d");
   ExpectAnswers(t, web, {kNobody}, "strangers still do not reach it");
   t.MustCreate(kNetworkPolicies, Policy("all", Web(), "Ingress", Arr({Value::EmptyObject()})));
   ExpectAnswers(t, web, {"web"}, "an empty rule allows everybody");
@@ -95,16 +107,20 @@ BEHAVIOUR("services/policies/are-about-ports") {
   Close(t);
   ExpectAnswers(t, web, {kNobody}, "all ports are closed");
   allow(Obj({{"port", 80}}));
+  t.Cite("62a6177e20 c951e8fae2");
   ExpectAnswers(t, web, {"web"}, "port 80 is open");
   ExpectAnswers(t, web, {kNobody}, "but not for datagrams", {.command = kSend});
   allow(Obj({{"port", 81}}));
   ExpectAnswers(t, web, {kNobody}, "another port is");
   allow(Obj({{"port", "page"}}));
   ExpectAnswers(t, web, {"web"}, "the port has this name");
+  t.EndCitation();
   allow(Obj({{"port", 81}, {"endPort", 90}}));
+  t.Cite("61de4c7689");
   ExpectAnswers(t, web, {kNobody}, "the range begins behind it");
   allow(Obj({{"port", 79}, {"endPort", 80}}));
   ExpectAnswers(t, web, {"web"}, "the range ends with it");
+  t.EndCitation();
   allow(Obj({{"protocol", "UDP"}}));
   ExpectAnswers(t, web, {"web"}, "all ports are open for datagrams", {.command = kSend});
   ExpectAnswers(t, web, {kNobody}, "and none for connections");
@@ -116,7 +132,9 @@ BEHAVIOUR("services/policies/say-where-pods-may-connect-to") {
   t.MustCreate(kPods, WithLabels(Server("other"), Obj({{"app", "other"}})));
   const std::string other = At(AddressOf(t, "other"), "80");
   const Value rule = Obj({{"to", Arr({PodsWith(Web())})}, {"ports", Arr({Obj({{"port", 80}})})}});
+  t.Cite("ae7cc9f5aa");
   t.MustCreate(kNetworkPolicies, Policy("only-web", Friend(), "Egress", Arr({rule})));
+  t.Cite("4ecdf6a59f ae7cc9f5aa");
   ExpectAnswers(t, other, {kNobody}, "the selected pod reaches no other one", {.labels = Friend()});
   ExpectAnswers(t, web, {"web"}, "it reaches what is allowed", {.labels = Friend()});
   ExpectAnswers(t, other, {"other"}, "others connect as before");
@@ -128,7 +146,9 @@ BEHAVIOUR("services/policies/allow-what-is-behind-a-service") {
   t.MustCreate(client::kServices,
                Service("s", Web()).With({"spec", "ports"}, Arr({Obj({{"port", 8080}, {"targetPort", 80}})})));
   const std::string host = At(t.MustGet(client::kServices, "s")["spec"]["clusterIP"].str(), "8080");
+  t.Cite("3e783d8e6e fcede105dc");
   ExpectAnswers(t, host, {"web"}, "the service leads to the pod");
+  t.EndCitation();
   const Value rule = Obj({{"to", Arr({PodsWith(Web())})}, {"ports", Arr({Obj({{"port", 80}})})}});
   t.MustCreate(kNetworkPolicies, Policy("only-web", Friend(), "Egress", Arr({rule})));
   ExpectAnswers(t, host, {"web"}, "the policy names the port of the pod", {.labels = Friend()});
@@ -155,6 +175,7 @@ BEHAVIOUR("services/policies/follow-the-labels-of-pods") {
     t.MustPatch(kPods, "web", client::PatchType::kMerge, labels);
   };
   t.MustCreate(kNetworkPolicies, Policy("closed", Web(), "Ingress", Value::EmptyArray()));
+  t.Cite("ecd05ee18f");
   ExpectAnswers(t, web, {kNobody}, "the policy selects the pod");
   label("free");
   ExpectAnswers(t, web, {"web"}, "with another label it does not");
@@ -190,6 +211,7 @@ BEHAVIOUR("services/policies/leave-the-own-node-out") {
   Close(t);
   const std::string web = Serve(t, "web");  // its node asks whether it is ready
   const Value node = t.MustGet(kPods, "web")["spec"]["nodeName"];
+  t.Cite("61e07b8dc3 b727fb470d");
   ExpectAnswers(t, web, {"web"}, "the pod's node reaches it",
                 {.spec = Obj({{"nodeName", node}, {"hostNetwork", true}})});
   ExpectAnswers(t, web, {kNobody}, "pods of that node do not", {.spec = Obj({{"nodeName", node}})});
@@ -200,7 +222,9 @@ BEHAVIOUR("services/policies/know-addresses-with-exceptions") {
   const std::string web = Serve(t, "web");
   const std::string address = web.substr(0, web.rfind(':'));
   const auto to = [&](const Value& block) { return Arr({Obj({{"to", Arr({Obj({{"ipBlock", block}})})}})}); };
+  t.Cite("7d3c86c727");
   t.MustCreate(kNetworkPolicies, Policy("out", Friend(), "Egress", to(Obj({{"cidr", "0.0.0.0/0"}}))));
+  t.Cite("1d5f0e4f6f 7d3c86c727");
   ExpectAnswers(t, web, {"web"}, "all addresses are allowed", {.labels = Friend()});
   const Value except = Obj({{"cidr", "0.0.0.0/0"}, {"except", Arr({address + "/32"})}});
   t.MustPatch(kNetworkPolicies, "out", client::PatchType::kMerge, Obj({{"spec", Obj({{"egress", to(except)}})}}));
@@ -234,6 +258,7 @@ BEHAVIOUR("services/policies/hold-from-the-first-connection") {
   const auto end_of = [](const Value& now) { return StatusOf(now, "first")["state"]["terminated"]; };
   const Value asked = t.EventuallyObject(kPods, "new", "its init container has asked",
                                          [&](const Value& now) { return !end_of(now).is_null(); });
+  t.Cite("038c5ccf09");
   t.Expect(!end_of(asked)["message"].str().starts_with("200"), "a new pod's first connection does not get through");
 }
 

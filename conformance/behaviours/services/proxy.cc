@@ -55,18 +55,21 @@ BEHAVIOUR("services/proxy/reaches-each-port") {
   StartServers(t);
   t.Step("the server of the second port answers /mark with 202 from now on");
   t.ExpectEq(Visit(t, kPods, "p:8080", "/set/mark/202").status, 200, "the answer to the order");
+  t.Cite("6af7e810d2 a91640fb58 e8a3636bbf ec88b9dde2");
   for (const char* name : {"p", "p:80", "http:p:80"}) {
     t.ExpectEq(Visit(t, kPods, name, "/mark").status, 200, std::string("the first port, as ") + name);
   }
   for (const char* name : {"p:8080", "http:p:8080"}) {
     t.ExpectEq(Visit(t, kPods, name, "/mark").status, 202, std::string("the second port, as ") + name);
   }
+  t.Cite("12b936afb4 68f04a39b0 6af7e810d2 888c05d23f a91640fb58 b52dbdf264 e8a3636bbf ec88b9dde2 ed8735b387");
   for (const char* name : {"s:one", "http:s:one", "s:80"}) {
     t.ExpectEq(Visit(t, kServices, name, "/mark").status, 200, std::string("the Service's first port, as ") + name);
   }
   for (const char* name : {"s:two", "http:s:two", "s:81"}) {
     t.ExpectEq(Visit(t, kServices, name, "/mark").status, 202, std::string("the Service's second port, as ") + name);
   }
+  t.EndCitation();
   t.ExpectEq(Visit(t, kPods, "p", "/").text, "p\n", "what the pod answers");
   t.ExpectEq(Visit(t, kPods, "nobody", "/").status, 404, "the answer for a pod that does not exist");
 }
@@ -77,10 +80,12 @@ BEHAVIOUR("services/proxy/passes-each-method-on") {
   for (const auto& [resource, name] : ways) {
     for (const std::string method : {"DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT"}) {
       const std::string what = method + " of " + std::string(resource->plural);
+      t.Cite("888c05d23f");
       const Exchange page = Visit(t, *resource, name, "/request?a=" + method, method);
       t.ExpectEq(page.status, 200, what);
       const std::string head = method == "HEAD" ? "" : method + " /request?a=" + method + " ";
       t.Expect(page.text.starts_with(head), what + " arrives as it was sent, not as " + page.text);
+      t.EndCitation();
       t.Step("the same without a path");
       const Exchange root = Visit(t, *resource, name, "?a=" + method, method);
       const bool leads_on = method == "GET" || method == "HEAD";
@@ -129,11 +134,14 @@ BEHAVIOUR("services/proxy/speaks-https-where-asked") {
     const int status = Visit(t, resource, name, "/healthz").status;
     return status == 200 || status == 401 || status == 403;
   };
+  t.Cite("10364b0848 3a71af448c");
   t.Eventually("the pod answers over HTTPS", [&] { return is_answered(kPods, "https:" + pod); });
+  t.Cite("32abc0f67c 6af7e810d2 888c05d23f 9f4b658d4e");
   for (const char* name : {"https:s:secure", "https:s:443"}) {
     t.Eventually(std::string("the Service answers over HTTPS as ") + name,
                  [&] { return is_answered(kServices, name); });
   }
+  t.EndCitation();
   // The proxy's error cannot be told from that of a fault.
   t.Once([&] { t.Expect(!is_answered(kPods, "http:" + pod), "its port does not answer in cleartext"); });
 }

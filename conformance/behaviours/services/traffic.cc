@@ -89,14 +89,20 @@ BEHAVIOUR("services/traffic/reaches-all-ready-pods") {
   t.MustCreate(kPods, WithProbe(Pod("unready", Web(), {"http"}), "readinessProbe", "false", 1));
   AwaitEndpoints(t, 2);
   Names seen;
+  t.Cite(
+      "08e9634b3e 0f2b60a4ff 2324d8a65f 503018d3b7 7f0470799d 9746d8aaa3 bdb516b7f9 be3aa2706c c0c3b67085 ce0daffa59 "
+      "f34ab3ba6f");
   t.Eventually("both ready pods answer", [&] {
     seen.merge(Asked(t, ServiceAt(t)));
     return seen.contains("a") && seen.contains("b");
   });
+  t.Cite("503018d3b7 be3aa2706c c0c3b67085 c92e4ae000 ce0daffa59 d708e43ed9 f34ab3ba6f");
   // By now each node knows of both.
   seen.erase(kNobody);
   seen.merge(Asked(t, ServiceAt(t)));
+  t.Cite("072b0d72ac 17cb212b71 503018d3b7 be3aa2706c c0c3b67085 c92e4ae000 ce0daffa59 d708e43ed9 f34ab3ba6f");
   t.Expect(!seen.contains("unready"), "the unready one gets no connection");
+  t.Cite("503018d3b7 be3aa2706c c0c3b67085 ce0daffa59 f34ab3ba6f");
   t.Expect(!seen.contains(kNobody), "each connection is answered");
 }
 
@@ -127,7 +133,9 @@ BEHAVIOUR("services/traffic/uses-ending-pods-when-there-are-no-others") {
   patient.grace_period_seconds = 60;
   t.MustDelete(kPods, "a", patient);
   AwaitEndpoints(t, 0);
+  t.Cite("5ed84213a3");
   ExpectAnswers(t, ServiceAt(t), {"a"}, "the terminating pod still serves");
+  t.EndCitation();
   client::DeleteOptions now;
   now.grace_period_seconds = 0;
   t.MustDelete(kPods, "a", now);
@@ -148,8 +156,10 @@ BEHAVIOUR("services/traffic/can-stay-on-the-node") {
   AwaitEndpoints(t, 1);
   const Value node = t.MustGet(kPods, "a")["spec"]["nodeName"];
   const std::string host = ServiceAt(t);
+  t.Cite("7996ed885b 9b0f2f8215");
   ExpectAnswers(t, host, {"a"}, "on the pod's node it answers", {.spec = Obj({{"nodeName", node}})});
   const Value other = NodeBeside(t, node);
+  t.Cite("3b783a2318 7996ed885b 8c73da9b7f 9b0f2f8215");
   ExpectAnswers(t, host, {kNobody}, "from another node it is not reached",
                 {.spec = Obj({{"nodeName", other["metadata"]["name"]}})});
 }
@@ -165,6 +175,7 @@ BEHAVIOUR("services/traffic/can-prefer-the-node") {
   ExpectAnswers(t, host, {"a"}, "the only pod answers on another node, too", {.spec = Obj({{"nodeName", other}})});
   t.MustCreate(kPods, Server("b").With({"spec", "nodeName"}, other));
   AwaitEndpoints(t, 2);
+  t.Cite("074ceeea4c 25be760e1a");
   ExpectAnswers(t, host, {"a"}, "on its node the first pod answers", {.spec = Obj({{"nodeName", node}})});
   ExpectAnswers(t, host, {"b"}, "on the other node the second one does", {.spec = Obj({{"nodeName", other}})});
 }
@@ -178,6 +189,7 @@ BEHAVIOUR("services/traffic/ports-lead-to-their-own-targets") {
   }
   t.MustCreate(kServices, Service("s", Web()).With({"spec", "ports"}, Value::Array(std::move(ports))));
   AwaitEndpoints(t, 2);
+  t.Cite("024d877b5b 18015f830a 3e783d8e6e 4996f598a1");
   ExpectAnswers(t, ServiceAt(t, "81"), {"a"}, "port 81 leads to the pod that has port `a`");
   ExpectAnswers(t, ServiceAt(t, "82"), {"b"}, "port 82 leads to the pod that has port `b`");
 }
@@ -192,12 +204,15 @@ BEHAVIOUR("services/traffic/protocols-share-a-port") {
   t.MustCreate(kPods, Server("a"));
   AwaitEndpoints(t, 1);
   ExpectAnswers(t, ServiceAt(t), {"a"}, "the pod answers connections");
+  t.Cite("8623e3ee17");
   ExpectAnswers(t, ServiceAt(t), {"a"}, "it answers datagrams", {.command = kSend});
+  t.EndCitation();
   const Value both = t.MustGet(kServices, "s")["spec"]["ports"];
   const auto keep = [&](const Value& port) {
     t.MustPatch(kServices, "s", client::PatchType::kMerge, Obj({{"spec", Obj({{"ports", Arr({port})}})}}));
   };
   keep(both[0]);
+  t.Cite("7781be3092");
   ExpectAnswers(t, ServiceAt(t), {kNobody}, "without the UDP port no datagram is answered", {.command = kSend});
   ExpectAnswers(t, ServiceAt(t), {"a"}, "connections still are");
   keep(both[1]);
@@ -218,6 +233,7 @@ BEHAVIOUR("services/traffic/reaches-endpoints-made-by-hand") {
                                       .With("ports", ports)
                                       .With("endpoints", Arr({Obj({{"addresses", Arr({address})}})})));
   }
+  t.Cite("062d300e4c 2c057a4559 32d7bc8190 694d3072af 86c842bc40 872499fe3b cdb9937b18 ee57677c8e");
   ExpectAnswers(t, ServiceAt(t), {"a", "b"}, "the endpoints of both slices answer");
   ExpectAnswers(t, ServiceAt(t, "81"), {"a"}, "the other port leads to the slice that has it");
 }
@@ -231,9 +247,12 @@ BEHAVIOUR("pods/network/is-one-for-pods-and-nodes") {
   if (t.cluster().nodes() > 1) {
     elsewhere = Obj({{"nodeName", NodeBeside(t, server["spec"]["nodeName"])["metadata"]["name"]}});
   }
+  t.Cite("99f868b060");
   ExpectAnswers(t, host + "/?" + std::string(kMoreThanOnePacket, 'x'), {"a"},
                 "the pod answers a request that needs several packets", {.spec = elsewhere});
+  t.EndCitation();
   if (IsRemote(t)) ExpectNoAddressTranslation(t, host, elsewhere);
+  t.Cite("152bd66660 38d45c8dee 4e20c62af7 754f45657f 8751a28843 8794faead5 bd956087bc dd6332e85b");
   for (const Value& spec : {elsewhere, Obj({{"hostNetwork", true}})}) {
     const std::string who = spec.Has("hostNetwork") ? "a node" : "another pod";
     ExpectAnswers(t, host, {"a"}, "the pod answers connections of " + who, {.spec = spec});
@@ -251,9 +270,12 @@ BEHAVIOUR("services/traffic/affinity-can-be-switched") {
   const auto choose = [&](const char* affinity) {
     t.MustPatch(kServices, "s", client::PatchType::kMerge, Obj({{"spec", Obj({{"sessionAffinity", affinity}})}}));
   };
+  t.Cite("91dbf0b0d1 ed987da396");
   for (const std::string& host : hosts) ExpectOneAnswers(t, host);
   choose("None");
+  t.Cite("783be1c1b6 91dbf0b0d1 ed987da396");
   for (const std::string& host : hosts) ExpectAnswers(t, host, {"a", "b"}, "both pods answer one client");
+  t.Cite("91dbf0b0d1 ed987da396");
   choose("ClientIP");
   for (const std::string& host : hosts) {
     t.Eventually("one pod answers all connections again", [&] {
@@ -280,13 +302,18 @@ BEHAVIOUR("services/traffic/follows-the-type-of-its-service") {
   await_record("CNAME", "two.example.com");
   t.MustCreate(kPods, Server("a"));
   const Value own = Service("s", Web())["spec"].With("type", "ClusterIP").With("externalName", Value());
+  t.Cite("35ed5b4bfe");
   const std::string address = change(own)["clusterIP"].str();
   await_record(address.find(':') == std::string::npos ? "A" : "AAAA", address);
   AwaitEndpoints(t, 1);
+  t.Cite("35ed5b4bfe aa42c6ceeb");
   ExpectAnswers(t, ServiceAt(t), {"a"}, "the pod answers at the new address");
+  t.Cite("aa42c6ceeb");
   change(Obj({{"type", "NodePort"}}));
   ExpectAnswers(t, OwnNodeAt(t, t.MustGet(kServices, "s")), {"a"}, "it answers at the node's address, too");
+  t.EndCitation();
   const Value last = change(alias);
+  t.Cite("3b59c7eb53 4e307a32f4 622571cf49");
   t.Expect(last["clusterIP"].empty(), "an alias has no address");
   t.Expect(last["ports"][0]["nodePort"].AsInt() == 0, "nor a node port");
   await_record("CNAME", "one.example.com");
@@ -341,8 +368,10 @@ BEHAVIOUR("services/traffic/node-ports-can-stay-on-the-node") {
   // Who comes from a node itself is no pod, and so comes from outside.
   const auto from = [](const Value& name) { return Obj({{"nodeName", name}, {"hostNetwork", true}}); };
   const Value other = NodeBeside(t, node);
+  t.Cite("7996ed885b");
   ExpectAnswers(t, At(InternalAddress(t.MustGet(client::kNodes, node.str())), port), {"a"}, "the pod's node answers",
                 {.spec = from(other["metadata"]["name"])});
+  t.Cite("70458a19b1 7996ed885b cc9269394c");
   ExpectAnswers(t, At(InternalAddress(other), port), {kNobody}, "another node does not", {.spec = from(node)});
 }
 

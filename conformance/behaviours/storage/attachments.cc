@@ -115,14 +115,21 @@ BEHAVIOUR("storage/attachment/lasts-as-long-as-a-pod-needs-it") {
   const std::string node = ManagedNode(t);
   const DriverVolume volume = BoundVolume(t, "ReadWriteOnce");
   t.MustCreate(kPods, PodWithVolume("p", node));
+  t.Cite("5be77cea4e 6990a55bd4 9a71ecf27d a8ac0b8a54 c55f49bdd8 d5fe175d7d de3d4fdb68 f6d8061b3d fd03ca4003");
   const Value attachment = AwaitAttachment(t, volume, node);
+  t.Cite("5be77cea4e a8ac0b8a54 c55f49bdd8 de3d4fdb68 f6d8061b3d fd03ca4003");
   t.ExpectEq(attachment["spec"]["attacher"], volume.driver, "spec.attacher");
+  t.Cite("07f52243bd 4393278872 5be77cea4e a8ac0b8a54 b77a2bf4ef c55f49bdd8");
   SayAttached(t, attachment);
+  t.Cite("07f52243bd 5be77cea4e a8ac0b8a54 b77a2bf4ef c55f49bdd8");
   const std::string name = "kubernetes.io/csi/" + volume.driver + "^" + volume.name;
+  t.Cite("07f52243bd 09960184ba 5be77cea4e a8ac0b8a54 b77a2bf4ef c55f49bdd8");
   t.EventuallyObject(kNodes, node, "it lists the volume as attached",
                      [&](const Value& n) { return n["status"]["volumesAttached"][0]["name"].AsString() == name; });
+  t.Cite("09960184ba 5be77cea4e a8ac0b8a54 c55f49bdd8");
   t.MustDelete(kPods, "p", {.grace_period_seconds = 0});
   AwaitDetached(t, volume, node);
+  t.Cite("09960184ba a8ac0b8a54");
   t.EventuallyObject(kNodes, node, "it lists nothing any more",
                      [](const Value& n) { return n["status"]["volumesAttached"].empty(); });
 }
@@ -134,6 +141,7 @@ BEHAVIOUR("storage/attachment/is-for-one-node-at-a-time") {
   t.MustCreate(kPods, PodWithVolume("p1", first));
   SayAttached(t, AwaitAttachment(t, volume, first));
   const Value waiting = t.MustCreate(kPods, PodWithVolume("p2", second));
+  t.Cite("d31f769b5c");
   t.Eventually("the second pod is told who has the volume", [&] {
     const auto events = EventsAbout(t, waiting, "FailedAttachVolume");
     return std::any_of(events.begin(), events.end(), [&](const Value& event) {
@@ -159,9 +167,12 @@ BEHAVIOUR("storage/attachment/of-a-shared-volume-is-for-many-nodes") {
 BEHAVIOUR("storage/attachment/is-not-made-for-drivers-that-need-none") {
   const std::string node = ManagedNode(t);
   const DriverVolume volume = BoundVolume(t, "ReadWriteOnce");
+  t.Cite("1137958c43");
   t.MustCreate(kCSIDrivers, Named(volume.driver).With({"spec", "attachRequired"}, false));
+  t.EndCitation();
   t.MustCreate(kPods, PodWithVolume("p", node));
   AwaitBound(t, "p");
+  t.Cite("5e07f9c963 7d10f3cbac");
   t.Always(
       "the volume is not attached", [&] { return AttachmentOf(t, volume, node).is_null(); }, 1s);
 }
@@ -177,6 +188,7 @@ BEHAVIOUR("storage/attachment/is-taken-from-a-dead-node-after-six-minutes") {
   const std::string node = ManagedNode(t);
   const DriverVolume volume = LeftMounted(t, node);
   SayUnready(t, node);
+  t.Cite("473d60d339");
   StaysAttached(t, volume, node, 5min);
   // A controller that is started again meanwhile counts anew.
   AwaitDetached(t, volume, node, 15min);
@@ -187,6 +199,7 @@ BEHAVIOUR("storage/attachment/is-taken-from-a-node-out-of-service") {
   const DriverVolume volume = LeftMounted(t, node);
   AddTaint(t, node,
            Obj({{"key", "node.kubernetes.io/out-of-service"}, {"value", "nodeshutdown"}, {"effect", "NoExecute"}}));
+  t.Cite("04db33ca92");
   AwaitDetached(t, volume, node);
 }
 

@@ -49,11 +49,16 @@ BEHAVIOUR("storage/claim/is-made-for-an-ephemeral-volume") {
   t.KeepContainersAlive();
   const std::string group = NameOf(ProvisioningClass(t, "WaitForFirstConsumer"));
   const Value pod = t.MustCreate(kPods, PodWithEphemeralVolume(group, {"write", "/data/f", "text"}));
+  t.Cite("0952ba9d68 a44fd562aa c7fc839c80 ce0b65ec4b eadd9d2781");
   const Value claim =
       t.EventuallyObject(kPersistentVolumeClaims, "p-data", "it exists", [](const Value&) { return true; });
+  t.Cite("0952ba9d68 a44fd562aa ce0b65ec4b");
   t.ExpectEq(claim["metadata"]["labels"]["app"], "web", "the label of the template");
+  t.Cite("0952ba9d68 1c8af9df52 45461c1123 a44fd562aa ce0b65ec4b");
   t.ExpectEq(claim["metadata"]["ownerReferences"][0]["uid"], UidOf(pod), "its owner");
+  t.Cite("0952ba9d68 1c8af9df52 a44fd562aa ce0b65ec4b");
   AwaitConsumer(t, "p", "Succeeded");
+  t.Cite("1c8af9df52 a44fd562aa");
   t.MustDelete(kPods, "p");
   t.EventuallyGone(kPersistentVolumeClaims, "p-data");
 }
@@ -61,6 +66,7 @@ BEHAVIOUR("storage/claim/is-made-for-an-ephemeral-volume") {
 BEHAVIOUR("storage/claim/of-another-is-no-ephemeral-volume") {
   MakeStaticClaim(t, "p-data");
   t.MustCreate(kPods, PodWithEphemeralVolume(t.UniqueName("class"), {"write", "/data/f", "text"}));
+  t.Cite("09130c768c 2840616b7b b34068019e");
   const Value waiting = t.EventuallyObject(kPods, "p", "it cannot be scheduled", [](const Value& pod) {
     return pod["status"]["conditions"][0]["reason"].AsString() == "Unschedulable";
   });
@@ -79,9 +85,11 @@ BEHAVIOUR("storage/claim/gets-the-smallest-volume-that-fits") {
     if (std::string_view(size) == "2Gi") fits = name;
   }
   t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1500Mi"));
+  t.Cite("0f4a2df2bb 1b113249fc b7616b7201 ba2509e0c1 bce8e09b2a");
   t.ExpectEq(AwaitBinding(t, "a"), fits, "the volume of 2Gi");
   const Value claim = t.MustGet(kPersistentVolumeClaims, "a");
   t.ExpectEq(claim["status"]["capacity"]["storage"], "2Gi", "the claim's capacity");
+  t.EndCitation();
   t.ExpectEq(claim["status"]["accessModes"], Arr({"ReadWriteOnce"}), "and access modes");
 }
 
@@ -96,6 +104,7 @@ BEHAVIOUR("storage/claim/needs-a-volume-that-matches") {
   t.MustCreate(kPersistentVolumeClaims,
                Claim("mode", group, "1Gi").With({"spec", "accessModes"}, Arr({"ReadWriteMany"})));
   t.MustCreate(kPersistentVolumeClaims, Claim("labels", group, "1Gi").With({"spec", "selector"}, fast));
+  t.Cite("054066a80b 1b113249fc 5a3a76d9c4 7845310ce0 bce8e09b2a cd8eb81da7 ef2251215a");
   for (const char* claim : {"class", "size", "mode", "labels"}) StaysPending(t, claim);
   t.MustCreate(kPersistentVolumeClaims, good);
   t.ExpectEq(AwaitBinding(t, "good"), name, "the volume of the claim that matches");
@@ -112,6 +121,7 @@ BEHAVIOUR("storage/claim/has-its-volume-for-itself") {
     std::erase_if(claims, [](const Value& claim) { return !SaysBound(claim); });
     return claims;
   };
+  t.Cite("2c1a76f4d2");
   t.Eventually("every volume has a claim", [&] { return bound().size() >= kVolumes; });
   t.Always(
       "one claim has none", [&] { return bound().size() == kVolumes; }, 1s);
@@ -122,8 +132,11 @@ BEHAVIOUR("storage/claim/has-its-volume-for-itself") {
 
 BEHAVIOUR("storage/claim/keeps-its-volume") {
   const std::string group = t.UniqueName("class");
+  t.Cite("8e92b2d830");
   t.MustCreate(kPersistentVolumes, HostVolume(t.UniqueName("volume"), group, "1Gi"));
+  t.EndCitation();
   const std::string uid = UidOf(t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi")));
+  t.Cite("2c1a76f4d2 3de5a4e761 7924c75840");
   const std::string volume = AwaitBinding(t, "a");
   t.MustPatch(kPersistentVolumes, volume, PatchType::kMerge, Obj({{"spec", Obj({{"claimRef", nullptr}})}}));
   t.EventuallyObject(kPersistentVolumes, volume, "it is the claim's again",
@@ -131,9 +144,11 @@ BEHAVIOUR("storage/claim/keeps-its-volume") {
 }
 
 BEHAVIOUR("storage/claim/says-why-it-has-no-volume") {
+  t.Cite("0132a4b173 b88cc9e28a");
   // Larger than any volume that others may have left.
   AwaitEvent(t, t.MustCreate(kPersistentVolumeClaims, Claim("none", "", "512Pi")), "FailedBinding",
              "no persistent volumes available for this claim and no storage class is set");
+  t.Cite("b88cc9e28a");
   const std::string missing = t.UniqueName("missing");
   AwaitEvent(t, t.MustCreate(kPersistentVolumeClaims, Claim("missing", missing, "1Gi")), "ProvisioningFailed",
              "storageclass.storage.k8s.io \"" + missing + "\" not found");
@@ -151,8 +166,10 @@ BEHAVIOUR("storage/claim/gets-the-default-class") {
   t.MustCreate(
       kStorageClasses,
       Named(name).With("provisioner", "kubernetes.io/no-provisioner").With({"metadata", "annotations"}, marked));
+  t.Cite("c9c34cecca");
   t.ExpectEq(t.MustCreate(kPersistentVolumeClaims, Claim("a", Value(), "1Gi"))["spec"]["storageClassName"], name,
              "the class of a claim that names none");
+  t.Cite("0132a4b173 c9c34cecca");
   const Value none = t.MustCreate(kPersistentVolumeClaims, Claim("b", "", "1Gi"));
   t.ExpectEq(none["spec"]["storageClassName"], "", "the class of one that wants none");
 }
@@ -172,6 +189,7 @@ BEHAVIOUR("storage/claim/stays-while-a-pod-uses-it") { ExpectHeldBy(t, {"sleep"}
 
 BEHAVIOUR("storage/claim/stays-until-its-pod-is-deleted") {
   NeedPodsThatEnd(t);
+  t.Cite("52f8b27c6d");
   ExpectHeldBy(t, {"true"}, "Succeeded");
 }
 
@@ -208,11 +226,13 @@ BEHAVIOUR("storage/claim/waits-for-its-first-consumer") {
   if (storage_class["volumeBindingMode"] == Value("Immediate"))
     t.NotApplicable("the default StorageClass binds at once");
   const Value claim = t.MustCreate(kPersistentVolumeClaims, Claim("a", NameOf(storage_class), "1Gi"));
+  t.Cite("576b8115a6 9704fe76ba a7059fdff3");
   AwaitEvent(t, claim, "WaitForFirstConsumer", "waiting for first consumer to be created before binding");
   StaysPending(t, "a");
   t.MustCreate(kPods, PodWithClaim("p", "a", {"write", "/data/f", "text"}));
   const Value pod = AwaitConsumer(t, "p", "Succeeded");
   const Value volume = t.MustGet(kPersistentVolumes, AwaitBinding(t, "a"));
+  t.EndCitation();
   if (IsRemote(t)) return;  // its volumes may be in a zone, or anywhere
   if (t.cluster().Has("stock") && !volume["spec"].Has("nodeAffinity")) return;  // stock kubelets share one directory
   const Value& place = volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];

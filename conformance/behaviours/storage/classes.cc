@@ -34,6 +34,7 @@ BEHAVIOUR("storage/claim/grows-with-its-volume") {
   if (IsRemote(t) && SizeOf(t.MustGet(kPersistentVolumeClaims, "a")) != Value("1Gi")) {
     t.NotApplicable("the default StorageClass has no volumes as small as 1Gi");
   }
+  t.Cite("72e353e04e cd835351da");
   t.MustPatch(kPersistentVolumeClaims, "a", PatchType::kMerge, Asking("3Gi"));
   const auto has_grown = [](const Value& claim) { return SizeOf(claim) == Value("3Gi"); };
   if (!IsRemote(t)) {
@@ -42,11 +43,15 @@ BEHAVIOUR("storage/claim/grows-with-its-volume") {
         [&](const Value& now) { return has_grown(now) || HasCondition(now, "FileSystemResizePending", "True"); });
     if (!has_grown(claim)) t.MustCreate(client::kPods, PodWithClaim("p", "a", {"sleep"}));
   }
+  t.Cite("1c08833a8e 4a61503e54 72e353e04e cd835351da");
   const Value grown = t.EventuallyObject(kPersistentVolumeClaims, "a", "it has grown", has_grown, StorageTime(t));
+  t.Cite("1c08833a8e 4a61503e54");
   for (const char* type : {"Resizing", "FileSystemResizePending", "ControllerResizeError", "NodeResizeError"})
     t.Expect(ConditionOf(grown, type).is_null(), std::string("the grown claim has no condition ") + type);
   if (IsSince(t, 32) && !IsRemote(t)) {  // it depends on the release of the driver's resizer
+    t.Cite("1c08833a8e 1d5d3427da 4a61503e54 53a0af31fb");
     t.ExpectEq(grown["status"]["allocatedResources"]["storage"], "3Gi", "what the storage was asked for");
+    t.Cite("1c08833a8e 4a61503e54");
   }
   t.ExpectEq(t.MustGet(kPersistentVolumes, volume)["spec"]["capacity"]["storage"], "3Gi", "the volume's capacity");
 }
@@ -56,7 +61,9 @@ BEHAVIOUR("storage/claim/grows-only-where-its-class-allows-it") {
   t.MustCreate(kStorageClasses, Named(group).With("provisioner", "kubernetes.io/no-provisioner"));
   t.MustCreate(kPersistentVolumes, HostVolume(t.UniqueName("volume"), group, "1Gi"));
   t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi"));
+  t.Cite("c570566dc4");
   AwaitBinding(t, "a");
+  t.Cite("5cae5e02c1 72e353e04e");
   t.ExpectError(t.Patch(kPersistentVolumeClaims, "a", PatchType::kMerge, Asking("2Gi")), 403, "Forbidden",
                 "only dynamically provisioned pvc can be resized");
 }
@@ -71,7 +78,9 @@ BEHAVIOUR("storage/claim/waits-for-whoever-lets-its-volume-grow") {
   t.MustCreate(kPersistentVolumes, Named(volume).With("spec", spec));
   const Value claim = t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi"));
   AwaitBinding(t, "a");
+  t.Cite("5cae5e02c1");
   t.MustPatch(kPersistentVolumeClaims, "a", PatchType::kMerge, Asking("2Gi"));
+  t.Cite("f7be3cd399");
   t.Eventually("an event says so", [&] { return !EventsAbout(t, claim, "ExternalExpanding").empty(); });
   t.Step("the driver has made it larger, and the node has not");
   t.MustPatch(kPersistentVolumes, volume, PatchType::kMerge,
@@ -96,8 +105,11 @@ BEHAVIOUR("storage/claim/gets-a-default-class-that-comes-later") {
 
 BEHAVIOUR("storage/claim/names-who-is-to-make-its-volume") {
   const std::string group = t.UniqueName("class");
+  t.Cite("7c616b3e2a");
   t.MustCreate(kStorageClasses, Named(group).With("provisioner", "example.com/none"));
+  t.EndCitation();
   t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi"));
+  t.Cite("29fdc9dfb2");
   t.EventuallyObject(kPersistentVolumeClaims, "a", "it names the provisioner", [](const Value& claim) {
     const Value& annotations = claim["metadata"]["annotations"];
     return annotations["volume.kubernetes.io/storage-provisioner"].AsString() == "example.com/none" &&
@@ -129,11 +141,15 @@ BEHAVIOUR("storage/volume/lies-where-its-class-allows-it") {
                                     .With("allowedTopologies", Arr({Obj({{"matchLabelExpressions", Arr({label})}})}))
                                     .With("mountOptions", Arr({"noatime"})));
   for (const char* claim : {"a", "b", "c"}) {
+    t.Cite("4972c66fc6 576b8115a6 6d1b27fca1 a5bcaef633 b63d3e03d1 b88cc9e28a");
     t.MustCreate(kPersistentVolumeClaims, Claim(claim, group, "1Gi"));
     const Value volume = t.MustGet(kPersistentVolumes, AwaitBinding(t, claim));
+    t.Cite("10de5181be");
     const Value& term = volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0];
     t.ExpectEq(term["matchExpressions"][0]["values"], Arr({place}), "the node of the volume");
+    t.Cite("00102bf97f 099d836971");
     t.ExpectEq(volume["spec"]["mountOptions"], Arr({"noatime"}), "spec.mountOptions");
+    t.EndCitation();
   }
 }
 

@@ -79,6 +79,7 @@ BEHAVIOUR("storage/volume/is-not-mounted-on-another-node") {
   const std::vector<Value> nodes = NodesForMounts(t, 2);
   ClaimOnNode(t, nodes[0], "hostPath", "/tmp");
   const Value pod = t.MustCreate(kPods, PodWithClaim("p", "a", {"true"}).With({"spec", "nodeName"}, NameOf(nodes[1])));
+  t.Cite("5b9c399f32 7bad9b59c4 fc18887dcf");
   AwaitEvent(t, pod, "FailedMount", "NodeAffinity check failed");
   KeepsPhase(t, "p", "Pending");
 }
@@ -102,14 +103,20 @@ BEHAVIOUR("storage/volume/local-gets-the-group-of-its-first-writer") {
     t.EventuallyGone(kPods, name);
   };
   const Value host_path = Obj({{"path", path}, {"type", "DirectoryOrCreate"}});
+  t.Cite("1d8db861e2 55e7090456");
   create(WithData(PodOf("writer", {AtData("c", {"write", "/data/f", "text"})}), "hostPath", host_path), 2000);
   AwaitPhase(t, "writer", "Succeeded");
+  t.Cite("1d8db861e2 551498a37e 55e7090456");
   expect_group("host-path", "hostPath", host_path, "0");
+  t.Cite("09b574ae82 1bc3cd81fe 1d8db861e2 551498a37e 5b0c83bace");
   ClaimOnNode(t, node, "local", path);
   const Value claim = Obj({{"claimName", "a"}});
   expect_group("read-only", "persistentVolumeClaim", claim.With("readOnly", true), "0");
+  t.Cite("551498a37e");
   create(PodWithClaim("first", "a", {"sleep"}), 1000);
+  t.Cite("28c8d8d183 551498a37e");
   AwaitPhase(t, "first", "Running");
+  t.Cite("28c8d8d183 3b0b39e432 551498a37e");
   expect_group("second", "persistentVolumeClaim", claim, "1000");
 }
 

@@ -13,12 +13,17 @@ BEHAVIOUR("storage/claim/is-lost-with-its-volume") {
   t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi"));
   AwaitBinding(t, "a");
   t.Step("delete the volume, which a finalizer holds, and remove that");
+  t.Cite("39db1d6921 880da7fe3a b2e3158aa4 da038d6dd5");
   t.MustDelete(kPersistentVolumes, name);
+  t.Cite("39db1d6921 880da7fe3a b2e3158aa4 c4c33fe0ca da038d6dd5");
   t.Expect(IsTerminating(t.MustGet(kPersistentVolumes, name)), "the volume stays while it is bound");
+  t.EndCitation();
   t.MustPatch(kPersistentVolumes, name, PatchType::kMerge, Obj({{"metadata", Obj({{"finalizers", Value()}})}}));
+  t.Cite("1f1829e5fc");
   const Value lost = t.EventuallyObject(kPersistentVolumeClaims, "a", "the claim is Lost", [](const Value& claim) {
     return claim["status"]["phase"].AsString() == "Lost";
   });
+  t.EndCitation();
   AwaitEvent(t, lost, "ClaimLost");
   t.Step("another volume that fits");
   t.MustCreate(kPersistentVolumes, HostVolume(t.UniqueName("volume"), group, "1Gi"));
@@ -28,6 +33,7 @@ BEHAVIOUR("storage/claim/is-lost-with-its-volume") {
 }
 
 BEHAVIOUR("storage/volume/says-since-when-it-has-its-phase") {
+  t.Cite("284f990e11 2e228459e6");
   // Times are compared, so the server's clock must not jump.
   t.Once([&] {
     const std::string name = t.UniqueName("volume");

@@ -21,7 +21,9 @@ BEHAVIOUR("storage/claim/can-name-its-volume") {
   const std::string small = AvailableVolume(t, group, "1Gi");
   const std::string large = AvailableVolume(t, group, "5Gi");
   t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi").With({"spec", "volumeName"}, large));
+  t.Cite("a8327827e5");
   t.ExpectEq(AwaitBinding(t, "a"), large, "the volume that it names, though a smaller one would do");
+  t.EndCitation();
   t.Step("a claim names a volume that is too small");
   const Value wrong =
       t.MustCreate(kPersistentVolumeClaims, Claim("b", group, "2Gi").With({"spec", "volumeName"}, small));

@@ -70,6 +70,7 @@ BEHAVIOUR("storage/claim/needs-the-same-attributes-class") {
                        [](const Value& now) { return HasPhase(now, "Available"); });
   }
   t.MustCreate(kPersistentVolumeClaims, Claim("plain", name, "1Gi"));
+  t.Cite("6f50c68fe2 d0115ea31d fc53a19d88");
   t.ExpectEq(AwaitBinding(t, "plain"), name + "-large", "the volume of the claim without the class");
   t.MustCreate(kPersistentVolumeClaims, with_class(Claim("tuned", name, "1Gi")));
   t.ExpectEq(AwaitBinding(t, "tuned"), name + "-small", "the volume of the claim with the class");

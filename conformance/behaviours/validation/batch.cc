@@ -35,12 +35,15 @@ BEHAVIOUR("validation/jobs/defaults") {
       "podReplacementPolicy": "TerminatingOrFailed"})");
   for (const api::Member& field : expected.members()) t.ExpectEq(spec[field.key.text()], field.value, field.key.text());
   const Value job = t.MustGet(kJobs, "a");
+  t.Cite("380387e724 6acd455eb1 c0bdd477f3 f420b37df0");
   t.ExpectEq(spec["selector"]["matchLabels"]["batch.kubernetes.io/controller-uid"], UidOf(job), "the selector");
+  t.Cite("6acd455eb1");
   const Value& labels = spec["template"]["metadata"]["labels"];
   for (const char* key : {"job-name", "batch.kubernetes.io/job-name"}) t.ExpectEq(labels[key], "a", key);
   for (const char* key : {"controller-uid", "batch.kubernetes.io/controller-uid"}) {
     t.ExpectEq(labels[key], UidOf(job), key);
   }
+  t.EndCitation();
   const Value indexed = JobWith(R"({"completionMode": "Indexed", "completions": 2, "backoffLimitPerIndex": 1,
       "podFailurePolicy": {"rules": []}})");
   const Value of_indexes = t.MustCreate(kJobs, indexed.With({"metadata", "name"}, "b"))["spec"];
@@ -57,6 +60,7 @@ BEHAVIOUR("validation/jobs/fields") {
   ExpectAccepted(t, kJobs,
                  {{"no pods", JobWith(R"({"completions": 0})")},
                   {"a rule", policy(R"({"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget"}]})")}});
+  t.Cite("9c6bfc2195");
   ExpectRefused(
       t, kJobs,
       {{"pods that always restart",
@@ -111,13 +115,18 @@ BEHAVIOUR("validation/jobs/status") {
 
 BEHAVIOUR("validation/cronjobs/fields") {
   const Value spec = t.MustCreate(kCronJobs, CronWith(R"({"suspend": true})"))["spec"];
+  t.Cite("23e5ea25de 422a300f2b d7c4269b80");
   t.ExpectEq(spec["concurrencyPolicy"], "Allow", "concurrencyPolicy");
+  t.Cite("22318937af 40dfa9a51f 858b772ee7");
   t.ExpectEq(spec["successfulJobsHistoryLimit"], 3, "successfulJobsHistoryLimit");
+  t.Cite("1d241bd1ff 858b772ee7 9637f4660f");
   t.ExpectEq(spec["failedJobsHistoryLimit"], 1, "failedJobsHistoryLimit");
+  t.Cite("2d9b08a944 6c03b0976d");
   ExpectAccepted(t, kCronJobs,
                  {{"five fields", CronWith(R"({"schedule": "*/5 8-17 * * mon-fri"})").With({"metadata", "name"}, "b")},
                   {"a time zone", CronWith(R"({"timeZone": "Europe/Berlin"})").With({"metadata", "name"}, "b")},
                   {"52 letters", CronWith("{}").With({"metadata", "name"}, std::string(52, 'a'))}});
+  t.Cite("084a1f34dc 2d9b08a944 504f128d12 6c03b0976d");
   ExpectRefused(
       t, kCronJobs,
       {{"no schedule", CronWith(R"({"schedule": ""})"), "spec.schedule", kRequired},
@@ -133,7 +142,9 @@ BEHAVIOUR("validation/jobs/get-the-generated-labels-unless-they-have-their-own")
   if (IsRemote(t) && !labels.Has("job-name") && WithoutAddedKeys(labels, Value(), t.creations()) != labels) {
     t.NotApplicable("admission gives every Job labels of its own");
   }
+  t.Cite("b5da2b6815");
   t.ExpectEq(t.MustGet(kJobs, "a")["metadata"]["labels"]["job-name"], "a", "the label of a Job that had none");
+  t.EndCitation();
   t.MustCreate(kJobs, WithLabels(JobWith("{}").With({"metadata", "name"}, "b"), Obj({{"own", "yes"}})));
   t.ExpectEq(t.MustGet(kJobs, "b")["metadata"]["labels"]["job-name"], Value(), "the label of a Job that had another");
 }

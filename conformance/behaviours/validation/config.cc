@@ -28,10 +28,12 @@ BEHAVIOUR("validation/secrets/types") {
   const auto of = [](std::string_view type, std::string_view entries) {
     return Named("a").With("type", type).With("stringData", Json(entries));
   };
+  t.Cite("609069b951 7c0c5e3ede");
   ExpectAccepted(t, kSecrets,
                  {{"a user without a password", of("kubernetes.io/basic-auth", R"({"username": "a"})")},
                   {"credentials of registries", of("kubernetes.io/dockerconfigjson", R"({".dockerconfigjson": "{}"})")},
                   {"a custom type", of("example.com/any", "{}")}});
+  t.Cite("f4429340df");
   ExpectRefused(
       t, kSecrets,
       {{"neither user nor password", of("kubernetes.io/basic-auth", "{}"), "data[username]", kRequired},

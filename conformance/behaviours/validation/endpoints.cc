@@ -51,6 +51,7 @@ BEHAVIOUR("validation/endpointslices/addresses") {
   std::string many = R"("addresses": [")"
                      "192.0.2.1";
   for (int i = 0; i < 100; ++i) many += R"(", "192.0.3.)" + std::to_string(i + 1);
+  t.Cite("200c1519f8 a745e37028");
   ExpectAccepted(t, kEndpointSlices,
                  {{"an address", slice("IPv4", "192.0.2.1")},
                   {"a long one", slice("IPv6", "2001:db8::1")},

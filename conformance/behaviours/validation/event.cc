@@ -25,6 +25,7 @@ BEHAVIOUR("validation/events/fields") {
       t, kNewEvents,
       {{"a whole one", with("{}")},
        {"a repeated one", with(R"({"series": {"count": 2, "lastObservedTime": "2025-01-01T00:00:00.000000Z"}})")}});
+  t.Cite("5ad41a91fe 85629f7f64 87df2f4e12 de2ee58de1");
   ExpectRefused(
       t, kNewEvents,
       {{"no time", with(R"({"eventTime": null})"), "eventTime", kRequired},

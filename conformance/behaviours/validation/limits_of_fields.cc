@@ -37,11 +37,13 @@ BEHAVIOUR("validation/resourceslices/limits") {
     return SliceOf(Device(0, 0).With({"attributes", name}, Obj({{"string", std::string(length, 'x')}})));
   };
   const std::string name(32, 'a');
+  t.Cite("5335a3c4c3 c759ffaad0 f3cbeee390");
   ExpectAccepted(t, client::kResourceSlices,
                  {{"32 attributes and capacities", SliceOf(Device(16, 16))},
                   {"128 devices", SliceOf(Device(1, 0), 128)},
                   {"a name of 32 and a value of 64 characters", with_attribute(name, 64)},
                   {"generation 0", one.With({"spec", "pool", "generation"}, 0)}});
+  t.Cite("5335a3c4c3 847516d569 c759ffaad0 f3cbeee390");
   ExpectRefused(t, client::kResourceSlices,
                 {{"33 attributes", SliceOf(Device(33, 0)), "spec.devices[0]", ""},
                  {"33 capacities", SliceOf(Device(0, 33)), "spec.devices[0]", ""},

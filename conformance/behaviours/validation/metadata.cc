@@ -50,6 +50,7 @@ BEHAVIOUR("validation/metadata/owners") {
                  {{"an owner of a group", OwnedBy("{}")},
                   {"one of the core group", OwnedBy(R"({"apiVersion": "v1", "kind": "Pod"})")},
                   {"an event of the other group", OwnedBy(R"({"apiVersion": "events.k8s.io/v1", "kind": "Event"})")}});
+  t.Cite("2143d7f0e2");
   ExpectRefused(t, kConfigMaps,
                 {{"an event", OwnedBy(R"({"apiVersion": "v1", "kind": "Event"})"), of_owner("")},
                  {"no version", OwnedBy(R"({"apiVersion": ""})"), of_owner(".apiVersion"), ""},
@@ -83,7 +84,9 @@ BEHAVIOUR("validation/metadata/labels-and-annotations") {
 BEHAVIOUR("validation/metadata/names") {
   const auto named = [](std::string_view name) { return Obj({{"metadata", Obj({{"name", name}})}}); };
   const std::string field = "metadata.name";
+  t.Cite("7438f9226d 9ccbbfe1e0");
   ExpectAccepted(t, kConfigMaps, {{"dots", named("a.b-c")}, {"253 letters", named(std::string(253, 'a'))}});
+  t.Cite("3327773cb4 4dc147a8db 9ccbbfe1e0 c131d76499");
   ExpectRefused(
       t, kConfigMaps,
       {{"a capital", named("A"), field},
@@ -92,11 +95,15 @@ BEHAVIOUR("validation/metadata/names") {
        {"254 letters", named(std::string(254, 'a')), field},
        {"none", Obj({{"metadata", Value::EmptyObject()}}), field, kRequired},
        {"a capital in a prefix", Obj({{"metadata", Obj({{"generateName", "AB-"}})}}), "metadata.generateName"}});
+  t.EndCitation();
   ExpectAccepted(t, client::kNamespaces, {{"a namespace that starts with a digit", named("1-a")}});
+  t.Cite("8494a72841 8b8ad087b8");
   ExpectRefused(t, client::kNamespaces,
                 {{"a namespace with a dot", named("a.b"), field}, {"64 letters", named(std::string(64, 'a')), field}});
+  t.Cite("38c3bea17f");
   ExpectAccepted(t, client::kRoles, {{"a role with a colon and capitals", named("system:A_b")}});
   ExpectRefused(t, client::kRoles, {{"a role with a percent sign", named("a%b"), field}});
+  t.EndCitation();
   ExpectRefused(t, client::kServices, {{"a service with a dot", Service("a.b", Value()), field}});
 }
 

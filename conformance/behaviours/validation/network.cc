@@ -30,6 +30,7 @@ BEHAVIOUR("validation/ingresses/fields") {
                  {{"a prefix", PathWith(R"("path": "/a", "pathType": "Prefix")")},
                   {"all hosts of a domain", HostWith("*.example.com")},
                   {"a default alone", SpecOf(In(R"({"defaultBackend": %})", kBackend))}});
+  t.Cite("0df8a3b944 28d5981019 864564f4b2 9d5004ebdd ca9316582b f167c77654 f634d4c6d0 fdb34c554b fdd0181834");
   ExpectRefused(
       t, kIngresses,
       {{"nothing", SpecOf("{}"), "spec"},
@@ -52,6 +53,7 @@ BEHAVIOUR("validation/ingressclasses/fields") {
     return SpecOf(In(R"({"controller": "example.com/a", "parameters": {"kind": "A", "name": "a"%}})", parameters));
   };
   ExpectAccepted(t, kIngressClasses, {{"parameters of the cluster", with(R"(, "scope": "Cluster")")}});
+  t.Cite("741a3b04c0");
   ExpectRefused(
       t, kIngressClasses,
       {{"no domain", SpecOf(R"({"controller": "a"})"), "spec.controller"},
@@ -70,11 +72,14 @@ BEHAVIOUR("validation/networkpolicies/fields") {
   const std::string ports = "spec.ingress[0].ports[0]";
   const Value made = t.MustCreate(kNetworkPolicies, SpecOf(R"({"podSelector": {"matchLabels": {"no": "pod"}},
       "egress": [{}]})"));
+  t.Cite("e10f8a4721");
   t.ExpectEq(made["spec"]["policyTypes"], Arr({"Ingress", "Egress"}), "the types of a policy with rules for egress");
+  t.EndCitation();
   ExpectAccepted(
       t, kNetworkPolicies,
       {{"a block with a hole",
         from(R"({"ipBlock": {"cidr": "192.0.2.0/24", "except": ["192.0.2.0/28"]}})").With({"metadata", "name"}, "b")}});
+  t.Cite("741566b557");
   ExpectRefused(
       t, kNetworkPolicies,
       {{"a hole beside the block", from(R"({"ipBlock": {"cidr": "192.0.2.0/24", "except": ["198.51.100.0/28"]}})"),

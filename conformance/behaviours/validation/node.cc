@@ -18,9 +18,11 @@ BEHAVIOUR("validation/nodes/taints") {
   const auto tainted = [](std::string_view taints) { return NodeWith(In(R"({"taints": [{%}]})", taints)); };
   // So the fields are called, though taints belong to the spec.
   const std::string first = "metadata.taints[0]";
+  t.Cite("718c9564dd");
   ExpectAccepted(t, kNodes,
                  {{"one key with two effects", tainted(R"("key": "a.b/c", "value": "d", "effect": "NoSchedule"},
                       {"key": "a.b/c", "value": "d", "effect": "NoExecute")")}});
+  t.Cite("0c263d3760 718c9564dd");
   ExpectRefused(
       t, kNodes,
       {{"one key and effect twice", tainted(R"("key": "a", "effect": "NoSchedule"},
@@ -44,6 +46,7 @@ BEHAVIOUR("validation/nodes/ranges-of-pods") {
 BEHAVIOUR("validation/nodes/resources") {
   const auto having = [](std::string_view amounts) { return NodeWith("{}", In(R"({"capacity": {%}})", amounts)); };
   ExpectAccepted(t, kNodes, {{"part of a processor", having(R"("cpu": "1500m")")}});
+  t.Cite("04c0be73d8");
   ExpectRefused(t, kNodes,
                 {{"a negative amount", having(R"("cpu": "-1")"), "status.capacity.cpu"},
                  {"half a pod", having(R"("pods": "1500m")"), "status.capacity.pods"},
@@ -54,11 +57,13 @@ BEHAVIOUR("validation/nodes/resources") {
 BEHAVIOUR("validation/nodes/changes") {
   const std::string name = t.UniqueName("node");
   t.Step("create a node with a status");
+  t.Cite("1535a6a003");
   const Value made = t.MustCreate(
       kNodes, NodeWith(R"({"podCIDR": "10.99.1.0/24", "providerID": "kp://a"})",
                        R"({"capacity": {"cpu": "4"}, "addresses": [{"type": "InternalIP", "address": "192.0.2.1"}]})")
                   .With({"metadata", "name"}, name));
   t.ExpectEq(made["status"]["capacity"]["cpu"], "4", "the capacity that it was made with");
+  t.EndCitation();
   const Changed node{kNodes, name};
   ExpectAccepted(t, node, {{"a taint", Json(R"({"spec": {"taints": [{"key": "a", "effect": "NoSchedule"}]}})")}});
   ExpectRefused(t, node,

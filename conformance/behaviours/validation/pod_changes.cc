@@ -34,6 +34,7 @@ BEHAVIOUR("validation/pods/changes") {
        {"an earlier end", Json(R"({"spec": {"activeDeadlineSeconds": 60}})")},
        {"another toleration", Json(R"([{"op": "add", "path": "/spec/tolerations/-", "value": {"key": "b"}}])")},
        {"a longer toleration", Replacing("/spec/tolerations/0/tolerationSeconds", "50")}});
+  t.Cite("1d6b898840 b436ac6359 f6c824c75c");
   ExpectRefused(
       t, pod,
       {{"another container",
@@ -61,6 +62,7 @@ BEHAVIOUR("validation/pods/ephemeral-containers") {
                  {{"one beside a container", Adding(R"("name": "e", "image": "b", "targetContainerName": "c")")},
                   {"one with a volume",
                    Adding(R"("name": "e", "image": "b", "volumeMounts": [{"name": "v", "mountPath": "/a"}])")}});
+  t.Cite("03e6a86c2b 1e1b892c46 2996190087 52117022b8 700e291ac1 da8fdabe44 e69f1af1cd f1b0979673");
   ExpectRefused(
       t, pod,
       {{"no name", Adding(R"("image": "b")"), first + ".name", kRequired},
@@ -86,6 +88,7 @@ BEHAVIOUR("validation/pods/status") {
   const Changed pod{kPods, "p", "status"};
   constexpr char kState[] = R"("containerStatuses": [{"name": "c", "ready": false, "restartCount": 0, "image": "b",
                                                       "imageID": "", "state": {%}}])";
+  t.Cite("424c4a7c49 f40c032c9d");
   ExpectAccepted(
       t, pod,
       {{"an own condition", Saying(R"("conditions": [{"type": "a.b/c", "status": "True"}])")},
@@ -99,6 +102,7 @@ BEHAVIOUR("validation/pods/status") {
        {"no address", Saying(R"("podIP": "a", "podIPs": [{"ip": "a"}])"), "status.podIPs[0]"},
        {"two addresses of one family",
         Saying(R"("podIP": "10.0.0.1", "podIPs": [{"ip": "10.0.0.1"}, {"ip": "10.0.0.2"}])"), "status.podIPs"}});
+  t.EndCitation();
   t.Must(
       t.Patch(kPods, "p", client::PatchType::kMerge, Saying(In(kState, R"("terminated": {"exitCode": 1})")), "status"),
       "end the container");

@@ -25,10 +25,14 @@ BEHAVIOUR("validation/pods/containers") {
       {{"two", PodWith(R"({"containers": [{"name": "a", "image": "b"}, {"name": "b", "image": "b"}]})")},
        {"termination message from the logs", ContainerWith(R"({"terminationMessagePolicy": "FallbackToLogsOnError"})")},
        {"a duration", PodWith(R"({"activeDeadlineSeconds": 1, "terminationGracePeriodSeconds": 0})")}});
+  t.Cite("ac9db13e46");
   // An injected container would make this pod valid.
   if (InjectedSidecars().ordinary.empty()) {
+    t.Cite("ac9db13e46 fd2721fac3");
     ExpectRefused(t, kPods, {{"none", PodWith(R"({"containers": []})"), "spec.containers", kRequired}});
+    t.Cite("ac9db13e46");
   }
+  t.Cite("091966216d 5d6839ca0f 92344f5578 93616f04c6 ccd2c4143a f1b0979673 f374b63f8d");
   ExpectRefused(
       t, kPods,
       {{"no name", ContainerWith(R"({"name": ""})"), "spec.containers[0].name", kRequired},
@@ -51,11 +55,13 @@ BEHAVIOUR("validation/pods/init-containers") {
   constexpr char kProbe[] = R"(, "%": {"exec": {"command": ["a"]}})";
   constexpr char kHooks[] = R"(, "lifecycle": {"preStop": {"exec": {"command": ["a"]}}})";
   const std::string sidecar = R"(, "restartPolicy": "Always")";
+  t.Cite("c032a26774");
   ExpectAccepted(t, kPods,
                  {{"an init container", WithInit("")},
                   {"a sidecar", WithInit(sidecar + kHooks)},
                   {"a sidecar with probes", WithInit(sidecar + In(kProbe, "livenessProbe") +
                                                      In(kProbe, "startupProbe") + In(kProbe, "readinessProbe"))}});
+  t.Cite("43bd28401c c032a26774 ccd2c4143a f1b0979673 f374b63f8d");
   ExpectRefused(
       t, kPods,
       {{"the name of a container", PodWith(R"({"initContainers": [{"name": "c", "image": "b"}]})"),
@@ -68,6 +74,7 @@ BEHAVIOUR("validation/pods/init-containers") {
         "spec.initContainers[0].readinessProbe", kForbidden},
        {"a startup probe of an init container", WithInit(In(kProbe, "startupProbe")),
         "spec.initContainers[0].startupProbe", kForbidden}});
+  t.EndCitation();
   const Value unknown = WithInit(R"(, "restartPolicy": "Sometimes")");
   if (!IsSince(t, 34) || IsSince(t, 35)) {
     return ExpectRefused(
@@ -81,12 +88,14 @@ BEHAVIOUR("validation/pods/init-containers") {
 
 BEHAVIOUR("validation/pods/ports") {
   const std::string first = "spec.containers[0].ports[0]";
+  t.Cite("40558b1f60");
   ExpectAccepted(
       t, kPods,
       {{"one port of two protocols", WithPorts(R"({"containerPort": 53}, {"containerPort": 53, "protocol": "UDP"})")},
        {"one port of two addresses", WithPorts(R"({"containerPort": 1, "hostPort": 1, "hostIP": "10.0.0.1"},
                                 {"containerPort": 2, "hostPort": 1, "hostIP": "10.0.0.2"})")},
        {"a name", WithPorts(R"({"containerPort": 65535, "name": "a-1"})")}});
+  t.Cite("16051cabe6 40558b1f60");
   ExpectRefused(
       t, kPods,
       {{"no port", WithPorts(R"({"name": "a"})"), first + ".containerPort", kRequired},
@@ -113,6 +122,7 @@ BEHAVIOUR("validation/pods/restart-rules") {
   ExpectAccepted(
       t, kPods,
       {{"a rule", WithRules(kSound)}, {"a policy alone", ContainerWith(R"({"restartPolicy": "OnFailure"})")}});
+  t.Cite("18476aaffc cf9ba18a38 f4157cacb8");
   ExpectRefused(
       t, kPods,
       {{"no policy beside it", ContainerWith(In(R"({"restartPolicyRules": [%]})", kSound)),

@@ -26,6 +26,7 @@ BEHAVIOUR("validation/pods/environment") {
                   {"no text", WithVariable(R"("name": "A")")},
                   {"an entry", WithVariable(In(kKey, R"("name": "a", "key": "b")"))},
                   {"all entries", All(R"("prefix": "A_", "secretRef": {"name": "a"})")}});
+  t.Cite("2c4af3ef30 45b8445fe3 79be844a39");
   ExpectRefused(
       t, kPods,
       {{"no name", WithVariable(R"("value": "a")"), variable + ".name", kRequired},
@@ -58,6 +59,7 @@ BEHAVIOUR("validation/pods/fields-as-variables") {
                   {"the address", Field(R"("fieldPath": "status.podIPs")")},
                   {"a limit in mebibytes", Amount(R"("resource": "limits.memory", "divisor": "1Mi")")},
                   {"huge pages", Amount(R"("resource": "requests.hugepages-2Mi")")}});
+  t.Cite("3843644c5b 6a07b6d3af");
   ExpectRefused(
       t, kPods,
       {{"no field", Field(""), source + ".fieldRef.fieldPath", kRequired},

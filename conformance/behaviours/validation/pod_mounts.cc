@@ -27,6 +27,7 @@ BEHAVIOUR("validation/pods/mounts") {
                                                    {"name": "v", "mountPath": "b:c", "subPathExpr": "$(A)b"})")},
                   {"mounts of the node", Mounting(R"({"name": "v", "mountPath": "/a",
                                                       "mountPropagation": "HostToContainer"})")}});
+  t.Cite("0eb06e73ec 3a1b9d7d8d 8d418d4a9e a9b1c21c62 baa2f082c0 dcf2b78ec6");
   ExpectRefused(
       t, kPods,
       {{"a volume that is not there", Mounting(R"({"name": "x", "mountPath": "/a"})"), mounts + "[0].name", kNotFound},
@@ -52,6 +53,7 @@ BEHAVIOUR("validation/pods/devices") {
   const std::string devices = "spec.containers[0].volumeDevices";
   ExpectAccepted(t, kPods, {{"two claims", Seeing(R"({"name": "d", "devicePath": "/a"},
                                                      {"name": "e", "devicePath": "/b"})")}});
+  t.Cite("528d0e037c");
   ExpectRefused(
       t, kPods,
       {{"a volume that is not there", Seeing(R"({"name": "x", "devicePath": "/a"})"), devices + "[0].name", kNotFound},

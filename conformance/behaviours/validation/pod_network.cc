@@ -27,13 +27,16 @@ BEHAVIOUR("validation/pods/names") {
 }
 
 BEHAVIOUR("validation/pods/name-servers") {
+  t.Cite("0c6d3b9b22 1a0799b266");
   ExpectAccepted(
       t, kPods,
       {{"own servers", PodWith(R"({"dnsPolicy": "None", "dnsConfig": {"nameservers": ["10.0.0.1", "::1"]}})")},
        {"domains", Resolving(R"("searches": ["a.b", "c."], "options": [{"name": "ndots", "value": "2"}])")},
        {"the root, and an underscore", Resolving(R"("searches": [".", "a_b.c."])"), 33}});
+  t.Cite("1a0799b266");
   std::string many = R"("a")";
   for (int i = 1; i < 33; ++i) many += R"(, "a")";
+  t.Cite("1a0799b266 1d305b81f7 948db44d6f 9a9cbbd0be");
   ExpectRefused(t, kPods,
                 {{"an unknown policy", PodWith(R"({"dnsPolicy": "Some"})"), "spec.dnsPolicy", kNotSupported},
                  {"none at all", PodWith(R"({"dnsPolicy": "None"})"), "spec.dnsConfig", kRequired},
@@ -52,6 +55,7 @@ BEHAVIOUR("validation/pods/user-namespaces") {
   ExpectAccepted(t, kPods,
                  {{"its own", PodWith(R"({"hostUsers": false})")},
                   {"the node's", PodWith(R"({"hostUsers": true, "hostNetwork": true, "hostPID": true})")}});
+  t.Cite("46d75ff0c5 85511be788 889598bb5a 9f23852477 c57999992d");
   ExpectRefused(
       t, kPods,
       {{"the node's network", PodWith(R"({"hostUsers": false, "hostNetwork": true})"), "spec.hostNetwork", kForbidden},
@@ -64,6 +68,7 @@ BEHAVIOUR("validation/pods/user-namespaces") {
 BEHAVIOUR("validation/pods/host-names-that-hold") {
   constexpr char kName[] = "spec.hostnameOverride";
   ExpectAccepted(t, kPods, {{"a full name", PodWith(R"({"hostnameOverride": "a.example.com"})")}});
+  t.Cite("046c55a694 30afcea1e2");
   ExpectRefused(
       t, kPods,
       {{"a space", PodWith(R"({"hostnameOverride": "a b"})"), kName},

@@ -20,6 +20,7 @@ BEHAVIOUR("validation/pods/probes") {
   const std::string probe = "spec.containers[0].livenessProbe";
   constexpr char kReady[] = R"({"readinessProbe": {"exec": {"command": ["a"]}, %}})";
   constexpr char kStarted[] = R"({"startupProbe": {"exec": {"command": ["a"]}, %}})";
+  t.Cite("2439ea086c b56499224a fb1a18c3e6");
   ExpectAccepted(
       t, kPods,
       {{"a program", Alive(R"("exec": {"command": ["a", "b"]})")},
@@ -29,6 +30,7 @@ BEHAVIOUR("validation/pods/probes") {
        {"a health service", Alive(R"("grpc": {"port": 80})")},
        {"a grace period of its own", Alive(R"("grpc": {"port": 80}, "terminationGracePeriodSeconds": 1)")},
        {"a readiness probe with successThreshold 2", ContainerWith(In(kReady, R"("successThreshold": 2)"))}});
+  t.Cite("19c8b6d76c 43ac42a240 7867a3982e a7da23dc41 b56499224a b7dcb186a8 dd80e7a5f8 fb1a18c3e6 fc7b8bb2cd");
   ExpectRefused(
       t, kPods,
       {{"nothing to do", Alive(R"("periodSeconds": 3)"), probe, kRequired},
@@ -59,6 +61,7 @@ BEHAVIOUR("validation/pods/probes") {
 
 BEHAVIOUR("validation/pods/hooks") {
   const std::string hook = "spec.containers[0].lifecycle.preStop";
+  t.Cite("5260620375 ");
   ExpectAccepted(t, kPods,
                  {{"a program", Hooked(R"("exec": {"command": ["a"]})")},
                   {"a page", Hooked(R"("httpGet": {"port": 80})")},

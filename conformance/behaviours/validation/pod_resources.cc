@@ -30,12 +30,14 @@ Value Together(std::string_view resources) {
 BEHAVIOUR("validation/pods/resources") {
   t.LeaveAlone(PodAspect::kResources);
   const std::string place = "spec.containers[0].resources";
+  t.Cite("e7aa30e187 fb99ee7d8f");
   ExpectAccepted(t, kPods,
                  {{"less than the limit", Using(R"("requests": {"cpu": "1"}, "limits": {"cpu": "1500m"})")},
                   {"nothing", Using(R"("requests": {"memory": "0"})")},
                   {"a device", Limited(R"("example.com/gpu": "1")")},
                   {"huge pages", Limited(R"("cpu": "1", "hugepages-2Mi": "4Mi")")},
                   {"room on the disk", Limited(R"("ephemeral-storage": "1Gi")")}});
+  t.Cite("b2b0be6ed9");
   ExpectRefused(
       t, kPods,
       {{"more than the limit", Using(R"("requests": {"cpu": "2"}, "limits": {"cpu": "1500m"})"), place + ".requests"},
@@ -52,8 +54,10 @@ BEHAVIOUR("validation/pods/resources") {
 
 BEHAVIOUR("validation/pods/resize-policies") {
   const std::string place = "spec.containers[0].resizePolicy";
+  t.Cite("0d525975df");
   ExpectAccepted(t, kPods, {{"two", Resizing(R"({"resourceName": "cpu", "restartPolicy": "NotRequired"},
                                                 {"resourceName": "memory", "restartPolicy": "RestartContainer"})")}});
+  t.Cite("0d525975df 2b206f7295");
   ExpectRefused(
       t, kPods,
       {{"two of one resource", Resizing(R"({"resourceName": "cpu", "restartPolicy": "NotRequired"},
@@ -75,6 +79,7 @@ BEHAVIOUR("validation/pods/resource-claims") {
       t, kPods,
       {{"all of a claim", Claiming(R"({"name": "a"})")},
        {"two parts of a claim", Claiming(R"({"name": "a", "request": "x"}, {"name": "a", "request": "y"})")}});
+  t.Cite("17799e67e3 21dc055875 4db0fdf7ac 71993f747e a31311beea e024f85d9d");
   ExpectRefused(t, kPods,
                 {{"a claim of nothing", PodWith(R"({"resourceClaims": [{"name": "a"}]})"), "spec.resourceClaims[0]"},
                  {"a claim of two things", PodWith(R"({"resourceClaims": [
@@ -94,6 +99,7 @@ BEHAVIOUR("validation/pods/resource-claims") {
 BEHAVIOUR("validation/pods/resources-of-the-pod") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kResources);
+  t.Cite("2e691416de");
   ExpectAccepted(t, kPods,
                  {{"as much as its containers", Together(R"("requests": {"cpu": "500m"})")},
                   {"as much as they may use", Together(R"("limits": {"cpu": "2", "memory": "1Gi"})")}});

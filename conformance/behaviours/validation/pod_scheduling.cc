@@ -26,6 +26,7 @@ BEHAVIOUR("validation/pods/tolerations") {
                   {"a key and no value", Tolerating(R"({"key": "example.com/a"})")},
                   {"a value of a label", Tolerating(R"({"key": "a", "operator": "Equal", "value": "b"})")},
                   {"a duration", Tolerating(R"({"key": "a", "effect": "NoExecute", "tolerationSeconds": -1})")}});
+  t.Cite("020ac7d463 5ea947dcc8 a8ceaaca48");
   ExpectRefused(
       t, kPods,
       {{"no key, and a value", Tolerating(R"({"operator": "Equal", "value": "b"})"), "spec.tolerations[0].operator"},
@@ -60,6 +61,7 @@ BEHAVIOUR("validation/pods/node-affinity") {
                       {"key": "metadata.name", "operator": "NotIn", "values": ["n"]}]})")},
                   {"a term that matches nothing", OnNodes("{}")},
                   {"a preference", PodWith(In(kPreferred, "100"))}});
+  t.Cite("b7e3adea0c ce03bd65ca");
   ExpectRefused(
       t, kPods,
       {{"no term", OnNodes(""), terms, kRequired},
@@ -119,6 +121,7 @@ BEHAVIOUR("validation/pods/topology-spread") {
         Spread(std::string(kSound) + R"(, {"maxSkew": 1, "topologyKey": "a", "whenUnsatisfiable": "ScheduleAnyway"})")},
        {"a least number of domains", Spread(R"({"maxSkew": 1, "topologyKey": "a", "whenUnsatisfiable": "DoNotSchedule",
                                                 "minDomains": 2, "nodeTaintsPolicy": "Honor"})")}});
+  t.Cite("07f925fbc6 5cd74bbeca 6d2c09f979 9f4d2ade45 bdf659fba3 f7ca41badb");
   ExpectRefused(
       t, kPods,
       {{"no skew", Spread(R"({"topologyKey": "a", "whenUnsatisfiable": "DoNotSchedule"})"), first + ".maxSkew"},
@@ -143,6 +146,7 @@ BEHAVIOUR("validation/pods/topology-spread") {
 BEHAVIOUR("validation/pods/gates") {
   ExpectAccepted(t, kPods, {{"gates", PodWith(R"({"schedulingGates": [{"name": "a.b/c"}, {"name": "d"}],
                                         "readinessGates": [{"conditionType": "a.b/c"}]})")}});
+  t.Cite("d085d25624");
   ExpectRefused(t, kPods,
                 {{"a gate without a name", PodWith(R"({"schedulingGates": [{}]})"), "spec.schedulingGates[0]"},
                  {"twins", PodWith(R"({"schedulingGates": [{"name": "a"}, {"name": "a"}]})"), "spec.schedulingGates[1]",

@@ -25,6 +25,7 @@ BEHAVIOUR("validation/pods/security") {
                   {"a profile of the runtime", OfPod(R"("seccompProfile": {"type": "RuntimeDefault"})")},
                   {"a profile of the node",
                    OfContainer(R"("seccompProfile": {"type": "Localhost", "localhostProfile": "a/b"})")}});
+  t.Cite("7d9363e075 b1b51b91f7 eb88237170");
   ExpectRefused(
       t, kPods,
       {{"a user below zero", OfPod(R"("runAsUser": -1)"), pod + ".runAsUser"},
@@ -53,7 +54,9 @@ BEHAVIOUR("validation/pods/security") {
 BEHAVIOUR("validation/pods/runtime-classes") {
   const client::WriteOptions dry{.dry_run = true};
   t.Must(t.Create(kPods, PodWith(R"({"runtimeClassName": null})"), dry), "a pod of no class");
+  t.Cite("6fe719f6ef");
   t.ExpectError(t.Create(kPods, PodWith(R"({"runtimeClassName": "of-nobody"})"), dry), 403, "Forbidden", "of-nobody");
+  t.EndCitation();
   t.ExpectError(t.Create(kPods, PodWith(R"({"overhead": {"cpu": "1m"}})"), dry), 403, "Forbidden", "Overhead");
 }
 
@@ -69,6 +72,7 @@ BEHAVIOUR("validation/pods/kernel-settings") {
                  {{"with dots", Sysctl("net.ipv4.ip_local_port_range")},
                   {"with slashes", Sysctl("net/ipv4/ip_local_port_range")},
                   {"of messages, on the node's network", of_node("hostNetwork", "kernel.shm_rmid_forced")}});
+  t.Cite("2c7825bcf0");
   ExpectRefused(t, kPods,
                 {{"no name", Sysctl(""), first, kRequired},
                  {"a name with a space", Sysctl("a b"), first},
@@ -82,10 +86,14 @@ BEHAVIOUR("validation/pods/kernel-settings") {
 BEHAVIOUR("validation/pods/operating-system") {
   t.LeaveAlone(PodAspect::kSecurity);
   const std::string pod = "spec.securityContext";
+  t.Cite("1bd06e5958 5c4c352c3b 9b08674e40 c9f996584a");
   ExpectAccepted(
       t, kPods,
       {{"Linux with a user", PodWith(R"({"os": {"name": "linux"}, "securityContext": {"runAsUser": 1}})")},
        {"Windows with a user", Windows(R"(, "securityContext": {"windowsOptions": {"runAsUserName": "A\\b"}})")}});
+  t.Cite(
+      "092c4f203d 1bd06e5958 1fb639e6d6 29ca640d00 4cd9683a7b 5c4c352c3b 9cb71e5f13 adc80de6d1 bb15f86589 c9f996584a "
+      "cefc369320 ef7ba5c28a");
   ExpectRefused(
       t, kPods,
       {{"no name", PodWith(R"({"os": {}})"), "spec.os.name", kRequired},

@@ -27,6 +27,7 @@ BEHAVIOUR("validation/pods/templates") {
                  {{"an image name with a leading space", OfPods(ContainerWith(R"({"image": " b"})"))},
                   {"an account that is not there", OfPodsWith(R"({"serviceAccountName": "nobody"})")},
                   {"a restart policy", OfPodsWith(R"({"restartPolicy": "Always"})")}});
+  t.Cite("f2164289a6");
   ExpectRefused(
       t, kDeployments,
       {{"pods that end", OfPodsWith(R"({"restartPolicy": "Never"})"), spec + ".restartPolicy", kNotSupported},
@@ -49,6 +50,7 @@ BEHAVIOUR("validation/pods/templates") {
 
 BEHAVIOUR("validation/pods/annotations") {
   const std::string cost = "controller.kubernetes.io/pod-deletion-cost";
+  t.Cite("cd562d4c32");
   ExpectAccepted(t, kPods,
                  {{"a cost below zero", Noted(In(R"("%": "-5")", cost))}, {"a note", Noted(R"("a.b/c": "d e")")}});
   ExpectRefused(

@@ -21,6 +21,7 @@ BEHAVIOUR("validation/pods/volumes") {
                   {"a folder of the node", Holding(R"("hostPath": {"path": "/a..b", "type": "DirectoryOrCreate"})")},
                   {"a secret that need not be there", Holding(R"("secret": {"secretName": "a", "optional": true})")},
                   {"a claim", Holding(R"("persistentVolumeClaim": {"claimName": "a"})")}});
+  t.Cite("62903e4f10");
   ExpectRefused(
       t, kPods,
       {{"no name", WithVolumes(R"({"emptyDir": {}})"), first + ".name", kRequired},
@@ -58,6 +59,7 @@ BEHAVIOUR("validation/pods/files-of-volumes") {
                   {"all labels", Holding(In(kFile, R"("path": "a", "fieldRef": {"fieldPath": "metadata.labels"})"))},
                   {"a limit", Holding(In(kFile, R"("path": "a", "resourceFieldRef": {
                       "containerName": "c", "resource": "limits.cpu"})"))}});
+  t.Cite("088a3c94d7 1245648807 656f445905 af2ead647b b2f1be0115 c303e6fac4 ca8f914385");
   ExpectRefused(
       t, kPods,
       {{"no key", Holding(In(kItem, R"("path": "a")")), item + ".key", kRequired},
@@ -85,6 +87,7 @@ BEHAVIOUR("validation/pods/projected-volumes") {
                  {{"two files of two maps", Projecting(In(kMap, "a") + ", " + In(kMap, "b"))},
                   {"all of two maps", Projecting(R"({"configMap": {"name": "a"}}, {"configMap": {"name": "a"}})")},
                   {"a token", Projecting(R"({"serviceAccountToken": {"path": "a", "expirationSeconds": 600}})")}});
+  t.Cite("ebde0e561d");
   ExpectRefused(
       t, kPods,
       {{"one file of two maps", Projecting(In(kMap, "a") + ", " + In(kMap, "a")), volume},
@@ -101,11 +104,13 @@ BEHAVIOUR("validation/pods/projected-volumes") {
 BEHAVIOUR("validation/pods/storage-volumes") {
   const std::string first = "spec.volumes[0]";
   constexpr char kDisk[] = R"("iscsi": {"targetPortal": "a", %})";
+  t.Cite("bb62c25ac6");
   ExpectAccepted(t, kPods,
                  {{"a file server", Holding(R"("nfs": {"server": "a", "path": "/"})")},
                   {"a disk", Holding(In(kDisk, R"("iqn": "iqn.2001-04.com.example:a", "lun": 0)"))},
                   {"a driver", Holding(R"("csi": {"driver": "a.example.com"})")},
                   {"a block", Holding(R"("rbd": {"monitors": ["a"], "image": "b"})")}});
+  t.EndCitation();
   ExpectRefused(
       t, kPods,
       {{"no server", Holding(R"("nfs": {"path": "/"})"), first + ".nfs.server", kRequired},

@@ -47,10 +47,12 @@ BEHAVIOUR("validation/rbac/bindings") {
   const auto to = [](std::string_view subject) { return Binding(kView, subject); };
   const std::string subject = "subjects[0]";
   const std::string_view account = R"("kind": "ServiceAccount", "name": "a")";
+  t.Cite("00b8cb60e4");
   ExpectAccepted(t, kRoleBindings,
                  {{"an account beside it", to(account)},
                   {"a user of any name", to(R"("kind": "User", "name": "a b@c")")},
                   {"nobody", to(account).Without("subjects")}});
+  t.EndCitation();
   ExpectRefused(t, kRoleBindings,
                 {{"an account of a group",
                   to(R"("kind": "ServiceAccount", "name": "a", "apiGroup": "rbac.authorization.k8s.io")"),

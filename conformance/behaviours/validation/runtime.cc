@@ -23,6 +23,7 @@ BEHAVIOUR("validation/runtimeclasses/fields") {
   ExpectAccepted(t, client::kRuntimeClasses,
                  {{"a handler alone", with("{}")},
                   {"overhead", with(R"({"overhead": {"podFixed": {"cpu": "1m", "memory": "1Mi"}}})")}});
+  t.Cite("b31c8a8e0d");
   ExpectRefused(
       t, client::kRuntimeClasses,
       {{"a handler in capitals", with(R"({"handler": "Runc"})"), "handler"},

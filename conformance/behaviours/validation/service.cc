@@ -19,12 +19,14 @@ Value WithPort(std::string_view fields) { return ServiceWith(In(R"({"ports": [{%
 
 BEHAVIOUR("validation/services/ports") {
   const std::string first = "spec.ports[0]";
+  t.Cite("7bf6274616");
   ExpectAccepted(t, kServices,
                  {{"a target by name", WithPort(R"("port": 80, "targetPort": "http")")},
                   {"an appProtocol", WithPort(R"("port": 80, "appProtocol": "kubernetes.io/h2c")")},
                   {"one number for two protocols",
                    WithPort(R"("name": "a", "port": 53}, {"name": "b", "port": 53, "protocol": "UDP")")},
                   {"none of a headless one", ServiceWith(R"({"clusterIP": "None", "ports": []})")}});
+  t.EndCitation();
   ExpectRefused(
       t, kServices,
       {{"none", ServiceWith(R"({"ports": []})"), "spec.ports", kRequired},
@@ -63,6 +65,7 @@ BEHAVIOUR("validation/services/external-names") {
   ExpectAccepted(t, kServices,
                  {{"a domain", named(R"("externalName": "db.example.com")")},
                   {"one with a dot at its end", named(R"("externalName": "db.example.com.")")}});
+  t.Cite("32a51bf766");
   ExpectRefused(t, kServices,
                 {{"none", named(R"("externalName": "")"), "spec.externalName", kRequired},
                  {"a URL", named(R"("externalName": "http://example.com")"), "spec.externalName"},
@@ -77,6 +80,7 @@ BEHAVIOUR("validation/services/addresses") {
   ExpectAccepted(t, kServices,
                  {{"none", ServiceWith(R"({"clusterIP": "None"})")},
                   {"none, said twice", ServiceWith(R"({"clusterIP": "None", "clusterIPs": ["None"]})")}});
+  t.Cite("2a715ad05f");
   ExpectRefused(
       t, kServices,
       {{"none of a node port", ServiceWith(R"({"type": "NodePort", "clusterIP": "None"})"), field + "[0]"},
@@ -90,10 +94,12 @@ BEHAVIOUR("validation/services/addresses") {
 }
 
 BEHAVIOUR("validation/services/traffic-from-outside") {
+  t.Cite("c1f1c512cc e067728898");
   ExpectAccepted(t, kServices,
                  {{"the way to a node port", ServiceWith(R"({"type": "NodePort", "externalTrafficPolicy": "Local"})")},
                   {"the way to further addresses",
                    ServiceWith(R"({"externalIPs": ["192.0.2.1"], "externalTrafficPolicy": "Local"})")}});
+  t.Cite("0b25b4da0a c1f1c512cc");
   ExpectRefused(
       t, kServices,
       {{"the way to an address of the cluster", ServiceWith(R"({"externalTrafficPolicy": "Cluster"})"),

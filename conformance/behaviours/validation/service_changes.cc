@@ -16,9 +16,11 @@ Value MakeService(Context& t, std::string_view name, std::string_view spec) {
 }  // namespace
 
 BEHAVIOUR("validation/services/changes") {
+  t.Cite("20a1071ab1");
   MakeService(t, "a", R"({"type": "LoadBalancer", "loadBalancerClass": "example.com/none"})");
   const Changed service{kServices, "a"};
   ExpectAccepted(t, service, {{"other pods", Json(R"({"spec": {"selector": {"a": "b"}}})")}});
+  t.EndCitation();
   ExpectRefused(
       t, service,
       {{"another address", Json(R"({"spec": {"clusterIP": "10.96.0.77"}})"), "spec.clusterIPs[0]"},
@@ -73,6 +75,7 @@ BEHAVIOUR("validation/services/drop-what-their-type-has-no-use-for") {
 BEHAVIOUR("validation/services/headless-without-selector-have-both-families") {
   const Value made = t.MustCreate(kServices, Named("a").With("spec", Json(R"({"clusterIP": "None"})")));
   t.ExpectEq(made["spec"]["ipFamilyPolicy"], "RequireDualStack", "the policy");
+  t.Cite("32a51bf766");
   t.ExpectEq(made["spec"]["ipFamilies"].size(), 2, "the number of families");
   const Value selects =
       t.MustCreate(kServices, Named("b").With("spec", Json(R"({"clusterIP": "None", "selector": {"a": "b"}})")));

@@ -32,9 +32,11 @@ void ExpectFields(Context& t, const Value& spec, std::string_view expected) {
 }  // namespace
 
 BEHAVIOUR("validation/statefulsets/fields") {
+  t.Cite("23bb6330ac 44075fa63b");
   ExpectFields(t, t.MustCreate(kStatefulSets, SetWith("{}"))["spec"],
                R"({"replicas": 1, "podManagementPolicy": "OrderedReady", "revisionHistoryLimit": 10,
                    "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain", "whenScaled": "Retain"}})");
+  t.EndCitation();
   const Value strategy = t.MustGet(kStatefulSets, "a")["spec"]["updateStrategy"];
   t.ExpectEq(strategy["type"], "RollingUpdate", "the default strategy");
   t.ExpectEq(strategy["rollingUpdate"]["partition"], 0, "its partition");
@@ -74,19 +76,24 @@ BEHAVIOUR("validation/statefulsets/changes") {
 
 BEHAVIOUR("validation/daemonsets/fields") {
   const Value spec = t.MustCreate(kDaemonSets, SetWith("{}"))["spec"];
+  t.Cite("44940843cb fbb98a03c7");
   ExpectFields(t, spec, R"({"revisionHistoryLimit": 10})");
+  t.Cite("1346319552 4ba2776d33");
   ExpectFields(t, spec["updateStrategy"]["rollingUpdate"], R"({"maxUnavailable": 1, "maxSurge": 0})");
+  t.EndCitation();
   const auto steps = [](std::string_view fields) {
     return SetWith(In(R"({"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {%}}})", fields))
         .With({"metadata", "name"}, "b");
   };
   const std::string path = "spec.updateStrategy.rollingUpdate";
   ExpectAccepted(t, kDaemonSets, {{"new pods first", steps(R"("maxUnavailable": 0, "maxSurge": "10%")")}});
+  t.Cite("4ba2776d33 68dd56a610 8b08212424 a5bcccb8ae ce8eb554d9");
   ExpectRefused(
       t, kDaemonSets,
       {{"no step", steps(R"("maxUnavailable": 0, "maxSurge": 0)"), path + ".maxUnavailable", kRequired},
        {"both ways at once", steps(R"("maxUnavailable": 1, "maxSurge": 1)"), path + ".maxSurge"},
        {"labels of others", SetWith(R"({"selector": {"matchLabels": {"a": "c"}}})"), "spec.template.metadata.labels"}});
+  t.Cite("ea389786b3");
   ExpectRefused(
       t, Changed{kDaemonSets, "a"},
       {{"another selector", Json(R"({"spec": {"selector": {"matchLabels": {"c": "d"}}}})"), "spec.selector"}});
@@ -96,9 +103,13 @@ BEHAVIOUR("validation/replicationcontrollers/fields") {
   t.LeaveAlone(PodAspect::kMetadata);
   const auto with = [](std::string_view fields) { return SetWith(fields).Without({"spec", "selector"}); };
   const Value made = t.MustCreate(kReplicationControllers, with("{}"));
+  t.Cite("2e98c17e29");
   t.ExpectEq(made["spec"]["replicas"], 1, "replicas");
+  t.Cite("14717d1e35 68dea3996b");
   t.ExpectEq(made["spec"]["selector"], Obj({{"a", "b"}}), "the selector is the labels of the template");
+  t.Cite("8be5d672bf a034d7521f c25f3b2001");
   t.ExpectEq(made["metadata"]["labels"], Obj({{"a", "b"}}), "so are its own labels");
+  t.Cite("1e9b062ea8");
   ExpectRefused(
       t, kReplicationControllers,
       {{"labels of others", with("{}").With({"spec", "selector"}, Obj({{"a", "c"}})), "spec.template.metadata.labels"},

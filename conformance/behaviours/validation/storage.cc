@@ -58,12 +58,14 @@ BEHAVIOUR("validation/volumes/sources") {
   const auto of = [](std::string_view fields) { return VolumeWith(In("{%}", fields)); };
   const std::string_view nodes = R"("nodeAffinity": {"required": {"nodeSelectorTerms": [
       {"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["n"]}]}]}})";
+  t.Cite("29bda80023 4de4d80e62 6811a89812 6fb1c10c9c 90de2243e8 b0dd387e85 c85df6bde6 df22b650d3 f841eedda3");
   ExpectAccepted(t, kVolumes,
                  {{"a directory of a node", of(R"("hostPath": {"path": "/data"})")},
                   {"one of a certain node", of(R"("local": {"path": "/data"}, )" + std::string(nodes))},
                   {"a driver", of(R"("csi": {"driver": "A.example.com", "volumeHandle": "a"})")},
                   {"a disk of a network", of(R"("iscsi": {"targetPortal": "192.0.2.1", "lun": 1,
                       "iqn": "iqn.2001-04.com.example:storage"})")}});
+  t.Cite("09b574ae82 e80a6af433 fd4e455aed");
   ExpectRefused(
       t, kVolumes,
       {{"none", of(""), "spec", kRequired},

@@ -30,10 +30,12 @@ BEHAVIOUR("validation/deployments/roll-outs") {
     return DeploymentWith(In(R"({"strategy": {"rollingUpdate": {%}}})", steps));
   };
   const std::string path = "spec.strategy.rollingUpdate";
+  t.Cite("051f0cb441");
   ExpectAccepted(t, kDeployments,
                  {{"numbers", in_steps(R"("maxSurge": 0, "maxUnavailable": 1)")},
                   {"parts, the new ones above the whole", in_steps(R"("maxSurge": "150%", "maxUnavailable": "100%")")},
                   {"all at once", DeploymentWith(R"({"strategy": {"type": "Recreate"}})")}});
+  t.Cite("e06fa053a7");
   ExpectRefused(
       t, kDeployments,
       {{"a word", in_steps(R"("maxUnavailable": "abc")"), path + ".maxUnavailable"},
@@ -55,8 +57,10 @@ BEHAVIOUR("validation/workloads/selectors") {
       return DeploymentWith(In(R"({"selector": %})", selector)).Without("kind");
     };
     const std::string field = "spec.selector";
+    t.Cite("d6205bc91c");
     ExpectAccepted(t, resource,
                    {{"by a condition", selecting(R"({"matchExpressions": [{"key": "a", "operator": "Exists"}]})")}});
+    t.Cite("7ad72b4fa0 d6205bc91c f2164289a6");
     ExpectRefused(
         t, resource,
         {{"none", selecting("null"), field, kRequired},
@@ -65,6 +69,7 @@ BEHAVIOUR("validation/workloads/selectors") {
          {"a space in a value", selecting(R"({"matchLabels": {"a": "b c"}})"), field + ".matchLabels"},
          {"an unknown condition", selecting(R"({"matchExpressions": [{"key": "a", "operator": "Like"}]})"),
           field + ".matchExpressions[0].operator"}});
+    t.EndCitation();
   }
 }
 
