@@ -26,10 +26,10 @@ const Keys kCaseKeys = {"id",         "then",  "since",   "until",       "needs"
 const Keys kVerbs = {"create", "update", "patch", "get",   "list",    "delete",
                      "watch",  "exec",   "logs",  "sleep", "request", "webhook"};
 const Keys kExpectations = {"invalid", "status", "has", "expect"};
-const Keys kOtherKeys = {"apiVersion", "in",        "from",  "with",   "body",   "type",  "accept",
-                         "dry",        "manager",   "force", "labels", "fields", "grace", "propagation",
-                         "run",        "container", "input", "answer", "as",     "wait",  "stays",
-                         "save",       "let",       "cites", "each",   "if",     "steps", "note"};
+const Keys kOtherKeys = {"apiVersion", "in",     "from",   "with",   "body",     "type",        "accept", "dry",
+                         "manager",    "force",  "labels", "fields", "grace",    "propagation", "run",    "container",
+                         "input",      "answer", "as",     "wait",   "stays",    "save",        "let",    "cites",
+                         "each",       "if",     "steps",  "note",   "otherwise"};
 // These apply to a group as a whole.
 const Keys kKeysOfGroup = {"steps", "each", "if", "let"};
 

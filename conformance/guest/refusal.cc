@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "conformance/cases.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
@@ -62,8 +63,9 @@ bool IsPassing(const api::ApiStatus& status) {
 bool IsOfOwnPolicy(const api::ApiStatus& refusal, std::string_view id, const std::string& mark) {
   const std::string policy = PolicyIn(refusal.message());
   // The webhooks of tests have names below example.com.
-  const bool has_webhooks = id.starts_with("api/webhook/");
-  const bool has_levels = id.starts_with("pods/standards/") || id == "properties/admission/pod-security";
+  const bool has_webhooks = id.starts_with("api/webhook/") || IsCase(id);
+  const bool has_levels = id.starts_with("pods/standards/") || id == "properties/admission/pod-security" ||
+                          id.starts_with("documented/pod-security");
   return policy.starts_with("ValidatingAdmissionPolicy '" + mark) ||
          (has_webhooks && policy.find(".example.com\" denied the request") != std::string::npos) ||
          (policy.starts_with("violates PodSecurity") && has_levels);

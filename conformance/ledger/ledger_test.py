@@ -1,6 +1,7 @@
 #!/usr/bin/env -S sh -c 'exec "${0%/*}/../../.ci/python" "$0" "$@"'
 """Tests the ledger's tool on a small website, and checks the ledger itself."""
 import json
+import re
 import subprocess
 import sys
 import tempfile
@@ -123,19 +124,56 @@ class Tool(unittest.TestCase):
             path.write_text("")
         self.assertIn("has no statements", self.tool(2, "check"))
 
+    def source(self, name, text):
+        path = self.root.parent / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+        return path
+
+    def states(self):
+        return re.findall(r"\[(\w+)", self.tool(0, "show", "concepts/*", "--documentation=."))
+
     def test_a_citation_must_name_a_testable_statement(self):
         first, second, third = ids(PAGE)[:3]
         self.label("open", f"repeats {first}", "untestable advice")
-        model = self.root.parent / "properties/model.cc"
-        model.parent.mkdir()
-        model.write_text(f'Rule rule{{"words", "page", "{second} "}};\nint64_t most = Parse("2147483647");')
+        model = self.source("properties/model.cc", f'Rule rule{{"words", "page", "{second} "}};\nParse("2147483647");')
         self.tool(0, "check")
-        self.assertIn(f"{first} [cited]", self.tool(0, "show", "*", "--documentation=."))
         self.page.write_text(PAGE.replace("stops", "ends"))
         self.assertRegex(self.tool(1, "compare", "--documentation=."), f"- {second} .*model.cc:1")
         model.write_text(f'\n"{third} 0123456789"')
         self.assertEqual([line.partition("model.cc:")[2] for line in self.tool(1, "check").splitlines()[:-1]], [
             f"2: {third} is cited, but its label is 'untestable advice'", "2: 0123456789 is not in the ledger"])
+        self.source("behaviours/a/b.cc", f'void Shared() {{\n  t.Cite("{first}");\n}}')
+        self.assertIn("must stand in the body of a BEHAVIOUR", self.tool(2, "check"))
+
+    def test_a_statement_is_asserted_only_with_a_real_pass_and_a_mutant(self):
+        first, second, third, fourth = ids(PAGE)[:4]
+        self.label()
+        self.source("behaviours/a/b.cc", f'BEHAVIOUR("a/b/c") {{\n  t.Cite("{first} "\n  "{second}");\n}}')
+        self.source("properties/model.cc", f'"{third} "')
+        self.source("cases/a.yaml", json.dumps([{"id": "d/e/f", "steps": [], "contradicts": fourth,
+                                                 "correction": "It is 32."}]))
+        self.assertIn("run `ledger.py record`", self.tool(1, "check"))
+        run = self.source("results.json", json.dumps({"results": [{"id": "properties/m/n", "statements": [third]}]}))
+        mutants = self.source("mutants.json", json.dumps({"mutants": [
+            {"name": "bug", "statements": {"a/b/c": [first], "properties/m/n": [third], "x/y/z": [second]}}]}))
+        self.tool(0, "record", f"--run={run}", f"--mutants={mutants}")
+        self.tool(0, "record")
+        self.source("releases/confirmed.txt", "a/b/c 1.37.3\nproperties/m/n !1.37.3\n")
+        self.assertEqual(self.states(), ["asserted", "unproven", "unconfirmed", "contradicted", "open", "open"])
+        self.assertIn(f"concepts/kettles#other-modes {fourth}\n  correction: It is 32.", self.tool(0, "corrections"))
+
+    def test_lost_coverage_fails_until_it_is_accepted(self):
+        first = ids(PAGE)[0]
+        self.label()
+        test = self.source("behaviours/a/b.cc", f'BEHAVIOUR("a/b/c") {{\n  t.Cite("{first}");\n}}')
+        self.tool(0, "record")
+        self.tool(0, "check")
+        test.unlink()
+        for command in "record", "check":
+            self.assertIn(f"{first} is no longer checked by a/b/c", self.tool(1, command))
+        self.tool(0, "record", "--accept-losses")
+        self.tool(0, "check")
 
     def test_compare_lists_what_is_new_changed_and_gone(self):
         self.assertEqual(self.tool(0, "compare", "--documentation=."), "0 new, 0 changed, 0 gone\n")

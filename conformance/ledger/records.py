@@ -57,8 +57,9 @@ def proofs(path: Path) -> Coverage:
 def current(recorded: Coverage, citations: list[Citation], of_models: set[tuple[str, str]]) -> Coverage:
     """Returns the coverage that the sources have now, with the proofs that are recorded for it."""
     in_rules = {citation.statement for citation in citations if not citation.behaviour}
-    now = {key: recorded.get(key, UNPROVEN) for key in {*recorded, *of_models}
-           if _is_generated(key[0]) and key[1] in in_rules}
+    rerun = {behaviour for behaviour, _ in of_models}
+    kept = {key for key in recorded if _is_generated(key[0]) and key[0] not in rerun}
+    now = {key: recorded.get(key, UNPROVEN) for key in kept | of_models if key[1] in in_rules}
     for statement, _, behaviour, correction in citations:
         if behaviour:
             proof = recorded.get((behaviour, statement), UNPROVEN).replace(CONTRADICTS, UNPROVEN)

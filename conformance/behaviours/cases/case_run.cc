@@ -62,6 +62,8 @@ std::string WrongOutcome(const Value& step, const Context::ApiResult& result) {
   return "expected a cause with the field " + step["invalid"].str() + ", got " + got;
 }
 
+bool Cites(const Value& step) { return step.Has("cites") || std::ranges::any_of(step["steps"].items(), Cites); }
+
 class CaseRun {
  public:
   CaseRun(Context& t, const Value& test) : t_(t), test_(test), own_(t.UniqueName("c")), actions_(t, variables_, own_) {}
@@ -74,6 +76,8 @@ class CaseRun {
       if (failures_.empty()) throw;
       if (end.kind == TestEnd::Kind::kFailed) Note(end.message);
     }
+    if (failures_.empty() && has_skipped_citation_ && !has_cited_)
+      t_.NotApplicable("none of its documented checks applies to this cluster");
     if (failures_.empty()) return;
     t_.Cite(failed_statements_);
     t_.Fail(Join(failures_, "\n"));
@@ -118,7 +122,10 @@ class CaseRun {
   }
 
   void RunGroup(const Value& step) {
-    if (step.Has("if") && Must(variables_.Evaluate(step["if"].AsString())) != Value(true)) return;
+    if (step.Has("if") && Must(variables_.Evaluate(step["if"].AsString())) != Value(true)) {
+      has_skipped_citation_ |= Cites(step);
+      return;
+    }
     for (const auto& [name, value] : step["let"].members())
       variables_.Set(std::string(name.text()), Must(variables_.Filled(value)));
     if (!step.Has("steps")) return RunStep(step);
@@ -127,6 +134,7 @@ class CaseRun {
 
   void RunStep(const Value& written) {
     t_.Cite(written["cites"].AsString());
+    has_cited_ |= written.Has("cites");
     const Value step = Must(variables_.Filled(written.Without("each").Without("let").Without("has")));
     const std::string title = TitleOf(step);
     t_.Step(title);
@@ -136,10 +144,12 @@ class CaseRun {
       try {
         t_.Eventually(title, holds, TimeOf(step["wait"], 30s));
       } catch (TestEnd& end) {
+        if (end.IsTimeout() && step.Has("otherwise")) t_.NotApplicable(step["otherwise"].str());
         if (end.IsTimeout()) end.message += ": " + wrong;
         throw;
       }
     } else if (!holds()) {
+      if (step.Has("otherwise")) t_.NotApplicable(step["otherwise"].str());
       // Later steps cannot depend on a dry run, so one run of a table shows all of its wrong rows.
       if (!step["dry"].AsBool() || step.Has("save")) t_.Fail(title + ": " + wrong);
       return Note(title + ": " + wrong);
@@ -209,6 +219,8 @@ class CaseRun {
   Actions actions_;
   std::vector<std::string> failures_;
   std::string failed_statements_;
+  bool has_cited_ = false;
+  bool has_skipped_citation_ = false;
 };
 
 std::vector<Behaviour> BehavioursOfCases() {
