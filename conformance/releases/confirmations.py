@@ -12,7 +12,8 @@ from tables import Run, outcomes
 CONFIRMED = Path(__file__).resolve().with_name("confirmed.txt")
 # The behaviours of these areas that run pods are about the kubelet or the proxy.
 AREAS_OF_NODES = ("config", "monitoring", "nodes", "pods", "services", "storage")
-NEEDS_OF_NODES = {"nodes", "registered-nodes", "joining-node", "static-pods", "device-driver", "storage-driver", "logs"}
+NEEDS_OF_NODES = {"nodes", "registered-nodes", "joining-node", "static-pods", "device-driver", "storage-driver", "logs",
+                  "real-containers"}
 # Beside stock components, bundled ones provide these.
 BUNDLED_ADD_ONS = {"dns", "ingress", "network-policies", "simulated-runtime"}
 
@@ -30,7 +31,8 @@ def release_of(record: Run) -> str:
 @functools.cache
 def capabilities() -> dict[str, set[str]]:
     """What each behaviour of the catalogue needs."""
-    files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in ROOT.glob("conformance/catalogue/*.yaml")]
+    paths = [*ROOT.glob("conformance/catalogue/*.yaml"), *ROOT.glob("conformance/cases/*.yaml")]
+    files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in paths]
     entries = [entry for file in files if isinstance(file, list) for entry in file if "then" in entry]
     return {entry["id"]: {need.partition(">=")[0] for need in entry.get("needs", [])} for entry in entries}
 
@@ -40,7 +42,7 @@ def speaks_for(record: Run, behaviour: str) -> bool:
     if record["backends"] == ["remote"]:
         return True
     needs = capabilities().get(behaviour, set())
-    is_about_nodes = behaviour.partition("/")[0] in AREAS_OF_NODES and bool(needs & NEEDS_OF_NODES)
+    is_about_nodes = behaviour.partition("/")[0] in (*AREAS_OF_NODES, "documented") and bool(needs & NEEDS_OF_NODES)
     return not needs & BUNDLED_ADD_ONS and (not is_about_nodes or "kubelet " in record["server"])
 
 

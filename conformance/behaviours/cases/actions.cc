@@ -234,7 +234,7 @@ Context::ApiResult Actions::Logs(const Target& target, const Value& step) {
   const std::string query = "/log?container=" + std::string(step["container"].AsString("c"));
   const Context::ApiResult answer = Request("GET", client::PathOf(target.ref) + query, Obj({{"accept", "*/*"}}));
   if (!answer.ok() || (*answer)["status"] == Value(200)) return answer;
-  return api::ApiStatus(static_cast<int>((*answer)["status"].AsInt()), "", (*answer)["text"].str());
+  return api::ApiStatus(static_cast<int>((*answer)["status"].AsInt()), "Unknown", (*answer)["text"].str());
 }
 
 void Actions::Watch(const Target& target, const Value& step) {
