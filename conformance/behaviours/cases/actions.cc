@@ -233,7 +233,7 @@ Context::ApiResult Actions::Request(const std::string& method, const std::string
 Context::ApiResult Actions::Logs(const Target& target, const Value& step) {
   const std::string query = "/log?container=" + std::string(step["container"].AsString("c"));
   const Context::ApiResult answer = Request("GET", client::PathOf(target.ref) + query, Obj({{"accept", "*/*"}}));
-  if (!answer.ok() || (*answer)["status"] == Value(200)) return answer;
+  if (!answer.ok() || (*answer)["status"].AsInt() < 400) return answer;
   return api::ApiStatus(static_cast<int>((*answer)["status"].AsInt()), "Unknown", (*answer)["text"].str());
 }
 
