@@ -59,12 +59,12 @@
         - cites: "cd03ad4236 bc07a23c46 f7e71d097a"
           expect:
             - &names-objects >-
-              objects.all(k, k in item.has + ['serviceaccount']
-                ? [objects[k].name, objects[k].uid].all(text, claims.find('"' + k + '":[{][^{}]*}').contains('"' + text + '"'))
-                : !claims.contains('"' + k + '":'))
+                objects.all(k, k in item.has + ['serviceaccount']
+                  ? [objects[k].name, objects[k].uid].all(text, claims.find('"' + k + '":[{][^{}]*}').contains('"' + text + '"'))
+                  : !claims.contains('"' + k + '":'))
             - &standard-claims >-
-              ['aud', 'exp', 'iat', 'iss', 'jti', 'nbf', 'kubernetes.io'].all(k, claims.contains('"' + k + '":')) &&
-              claims.contains('"sub":"system:serviceaccount:' + ns + ':default"') && claims.contains('"namespace":"' + ns + '"')
+                ['aud', 'exp', 'iat', 'iss', 'jti', 'nbf', 'kubernetes.io'].all(k, claims.contains('"' + k + '":')) &&
+                claims.contains('"sub":"system:serviceaccount:' + ns + ':default"') && claims.contains('"namespace":"' + ns + '"')
         - expect: claims.contains('"exp":' + string(int(timestamp(issued.status.expirationTimestamp))))
           cites: "3616b0966c"
 
