@@ -278,7 +278,7 @@
     - update: CustomResourceDefinition/things.${own}.example.com
       with: {"${spec}.properties": {a: {maxLength: 1}, b: null, renamed: *string}}
     - {create: Thing/new, dry: true, with: {spec.a: long}, wait: true, invalid: spec.a}
-    - {update: Thing/old, with: {spec: {b: long, c: a}}, has: {spec: {a: long, b: null, renamed: null}}, cites: "8055454bae"}
+    - {update: Thing/old, with: {spec: {b: long, c: a}}, has: {spec: {a: long, b: null, renamed: null}}}
 
 - id: documented/custom-schemas/removed-additional-properties
   then: When a schema loses its additional properties, an unchanged object does not keep them.

@@ -63,4 +63,3 @@
           steps:
             - {expect: "double(self.text.split('\\nnode_swap_usage_bytes ')[1].find('[0-9.e+]+')) <= double(total)", cites: "6f12ea6f69"}
             - expect: self.text.matches('container_swap_usage_bytes.container="c",namespace="${ns}",pod="a". 0\\s')
-              cites: "34ae1dbf9d"

@@ -39,7 +39,7 @@
         - {has: {metadata.annotations.sum: "3"}, cites: "23300762d4 8cddf0a948"}
         - {has: {metadata.annotations: {example.com/a: a, key: ~1~0}}, cites: "8b43f4d549 60e1a917ec 445667136a e62e6eea0b"}
         - has: {spec.selector.matchLabels: {environment: test, app: null}, spec.template.spec.containers.added.name: added}
-          cites: "429633032d 26a53dd44b 23300762d4"
+          cites: "429633032d 23300762d4"
 
 - id: documented/mutating-policies/variables-of-mutations
   then: Both kinds of mutation see the objects, the request, the namespace, lazy variables and the permissions of the user.

@@ -130,7 +130,7 @@
           cites: "0049656c66"
         - {expect: "self.output.contains('status NoNewPrivs: 1')", cites: "3c7707ffd4"}
         - expect: ["self.output.contains('status Seccomp: 2')", "!self.output.contains('a new user namespace: works')"]
-          cites: "7ebff6aecc 1ec94cd47d"
+          cites: "7ebff6aecc"
 
 - id: documented/pod-confinement/privileged-container
   then: A privileged container has CAP_SYS_ADMIN, which its neighbour lacks, and runs without the seccomp profile that it names.

@@ -90,7 +90,9 @@ class CaseRun {
     const std::string release = version.ok() ? (*version)["gitVersion"].str() : "";
     const bool needs_containers = std::ranges::count(test_["needs"].items(), Value("real-containers")) > 0;
     if (needs_containers && t_.cluster().Has("simulated-runtime")) t_.NotApplicable("needs real containers");
-    if (test_.Has("bundled") && release.ends_with("+kubeproof"))
+    // Beside a stock control plane, simulated nodes and their add-ons are bundled too.
+    const bool uses_bundled_nodes = t_.cluster().Has("simulated-runtime") && !test_["needs"].empty();
+    if (test_.Has("bundled") && (release.ends_with("+kubeproof") || uses_bundled_nodes))
       t_.NotApplicable("the bundled cluster " + std::string(Trim(test_["bundled"].AsString())));
     if (needs_containers) t_.KeepContainersAlive();
     for (const Value& name : test_["leaveAlone"].items()) {

@@ -19,7 +19,7 @@ constexpr Rule kPatchRequest{
     "fd0707c5ed 724555e4b0 a74ac083c2 197b85f4c9 f813d062bb ac2d3077c3 46d0770bf7 7f16442e43 036b9768e1 7e3113185d "
     "98dc5e9ff6 ddede4f7ff"};
 constexpr Rule kPatchEffect{"A patch takes effect unless it is refused, is a dry run, or changes nothing.",
-                            "reference/using-api/api-concepts/#dry-run", "1b41add40d"};
+                            "reference/using-api/api-concepts/#dry-run"};
 constexpr Rule kPatchManager{
     "The entry of a writer has its fieldManager, or else a name from its User-Agent, and its operation and version.",
     "reference/using-api/server-side-apply/#managers",
