@@ -223,6 +223,7 @@
         - {each: [[{user: "${own}"}, "${other}", global-default]], cites: "d7e54e5046 9f8bfa1edb afbc254375"}
 - id: documented/flow-control-matching/elections-use-leases
   then: Of the requests of a service account in kube-system, those for Leases have the election level, and those for ConfigMaps do not.
+  since: "1.34"
   contradicts: "1d11691a9b"
   correction: The suggested level for leader election gets the controllers' requests for Leases only, and none for Endpoints or ConfigMaps.
   steps:

@@ -22,11 +22,12 @@
             rows.all(r, r[1] == ((rows.map(x, x[1]).sum() - added) * r[0] + sum - 1) / sum))))
           cites: "5156e7237d d6eeb0cccc bdffa349b3 647de6aa34 1024ff2e18 6bd37fcfc9"
     - let: &read {seats: "${levels.map(l, int(self.text.split(l.key)[1].split('\\n', 2)[0]))}"}
-    - let: {earlier: "${seats}"}
+    - let: {earlier: "${seats}", known: "${levels.map(l, l.key)}"}
     - {update: "PriorityLevelConfiguration/${own}", with: {spec.limited.nominalConcurrencyShares: 30}}
     - *divided
     - let: *read
-      expect:
+    - {expect: "levels.map(l, l.key) == known", otherwise: somebody else has added or removed a priority level}
+    - expect:
         - lists.range(size(levels)).all(i, (seats[i] > earlier[i]) == levels[i].key.contains(own))
         - seats.sum() - earlier.sum() < size(levels) && earlier.sum() - seats.sum() < size(levels)
       cites: "5c577e1aa5 3c559c02f4 1024ff2e18"

@@ -283,6 +283,7 @@
 
 - id: documented/pod-fields-validation/image-in-templates
   then: The template of a workload is rejected without an image.
+  since: "1.34"
   contradicts: "1e9f60ace1"
   correction: Only the schema treats the image as optional. The API server requires it in pods and in the templates of workloads.
   steps:

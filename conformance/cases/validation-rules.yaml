@@ -253,8 +253,6 @@
         ${spec}:
           properties: {text: *string, bad: {type: boolean}}
           x-kubernetes-validations: [{rule: "!self.bad || oldSelf.bad", message: static, messageExpression: oldSelf.text + self.text}]
-        ${root}.x-kubernetes-validations:
-          - rule: "!format.dns1123Label().validate(self.metadata.name).hasValue()"
     - {create: Thing/a, with: {spec: {text: "", bad: false}}}
     - update: Thing/a
       dry: true
@@ -264,14 +262,26 @@
         - {with: {spec.text: computed}, expect: "self.message.endsWith('computed')", cites: "8b6ec4f2cc"}
         - {with: {spec.text: null}, expect: "self.message.endsWith('static')"}
         - {each: ["", "  ", "a\nb"], with: {spec.text: "${item}"}, expect: "self.message.endsWith('static')"}
-    - {create: Thing/a.b, dry: true, invalid: "*", cites: "6ebb6a69bb"}
     - update: CustomResourceDefinition/things.${own}.example.com
       with: {"${spec}.x-kubernetes-validations.0.messageExpression": self.bad}
       invalid: "*"
       cites: "8b6ec4f2cc"
 
+- id: documented/validation-rules/name-in-a-format
+  then: A rule can demand that the name of an object has a named format.
+  since: "1.37"  # 1.34 rejects this rule for its estimated cost
+  steps:
+    - create: CustomResourceDefinition
+      let: *paths
+      with:
+        ${root}.x-kubernetes-validations:
+          - rule: "!format.dns1123Label().validate(self.metadata.name).hasValue()"
+    - {create: Thing/a, dry: true}
+    - {create: Thing/a.b, dry: true, invalid: "*", cites: "6ebb6a69bb"}
+
 - id: documented/validation-rules/message-from-a-format
   then: A CRD cannot have a message that joins the errors of a format.
+  since: "1.37"
   contradicts: "e80ae0f37b"
   correction: A CRD with this messageExpression is rejected for its estimated cost, because the length of the list of errors is unknown.
   steps:

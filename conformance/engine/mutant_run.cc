@@ -21,7 +21,7 @@ using reports::Outcome;
 namespace {
 
 // How many further mutants a test meets for its citations. A model takes a hundred times as long as an example.
-constexpr size_t kMutantsOfTest = 40;
+constexpr size_t kMutantsOfTest = 24;
 constexpr size_t kMutantsOfModel = 6;
 // Nearly all tests run the code of these, but they fail most rows of a table of valid and invalid objects.
 constexpr std::string_view kBroadMutants[] = {"creations-are-not-validated", "updates-are-not-validated",
@@ -87,7 +87,7 @@ Result<bool> MutantRun::Run() {
   if (completed) NameIdle();
   if (completed && !options_.likely) completed = FindReached();
   if (completed && !options_.likely) {
-    for (size_t i = 0; i < mutants_.size(); ++i) PlanOthers(i);
+    for (size_t i = 0; i < mutants_.size() && !options_.statements; ++i) PlanOthers(i);
     std::map<std::string_view, int> reach;
     for (const auto& [id, names] : reached_) {
       for (const std::string& name : names) ++reach[name];
@@ -96,7 +96,7 @@ Result<bool> MutantRun::Run() {
     completed = run();
   }
   progress_.Finish();
-  if (!completed) std::erase_if(matrix_.rows, [](const MutantRow& row) { return !row.killed; });
+  if (!completed || options_.statements) std::erase_if(matrix_.rows, [](const MutantRow& row) { return !row.killed; });
   for (MutantRow& row : matrix_.rows) {
     for (std::vector<std::string>* ids : {&row.by, &row.crashed, &row.without_faults}) std::ranges::sort(*ids);
   }

@@ -14,6 +14,11 @@
   seen: "1.31.4, 1.32.3"
   reason: "the CEL function containsCIDR is false for a subnet that does not start at the first address of the range"
   link: https://github.com/kubernetes/kubernetes/pull/130450
+- id: documented/cel-libraries/addresses
+  target: "1.31, 1.32.0-1.32.3"
+  seen: "1.32.3"
+  reason: "the CEL function containsCIDR is false for a subnet that does not start at the first address of the range"
+  link: https://github.com/kubernetes/kubernetes/pull/130450
 - id: api/custom/rules-compare-sets-by-their-items
   target: "1.29-1.36"
   seen: "1.29.4, 1.30.3, 1.31.4, 1.32.3, 1.33.4, 1.34.0, 1.34.3"

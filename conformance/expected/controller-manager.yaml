@@ -190,3 +190,8 @@
   seen: "1.30.3, 1.32.3, 1.34.3"
   reason: "the controller reads the second ordinal as -1, so its pod is refused"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/statefulset/stateful_set_utils.go
+- id: documented/job-tracking/suspension-times
+  target: "1.29-1.36"
+  seen: "1.32.3, 1.34.3"
+  reason: "a resumed Job keeps the start time that it had before its suspension, and can exceed its deadline at once"
+  link: https://kubernetes.io/docs/concepts/workloads/controllers/job/#suspending-a-job

@@ -124,6 +124,9 @@ int RunMutants(int argc, char** argv) {
   if (!names.empty()) {
     std::erase_if(mutants, [&](const auto& mutant) { return std::ranges::find(names, mutant.name) == names.end(); });
   }
+  if (options.statements) {
+    std::erase_if(mutants, [](const chaos::Mutant& mutant) { return mutant.faults || mutant.by.empty(); });
+  }
   if (dry_run) return ShowMutants(mutants);
   const size_t selected = mutants.size();
   MutantRun run(options, std::move(mutants));
