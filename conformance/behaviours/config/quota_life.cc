@@ -17,6 +17,22 @@ void AwaitUsed(Context& t, const std::string& quota, const std::string& what, st
                      [&](const Value& now) { return now["status"]["used"][what].AsString() == amount; });
 }
 
+// Admission charges a new object. If the controller is still counting after an earlier deletion, and its cache lacks
+// the object, it takes the charge back until its next count, minutes later. A new limit makes it count at once.
+void AwaitCharged(Context& t, const std::string& quota, const std::string& what,
+                  FunctionRef<bool(const Value&)> holds) {
+  Time next_count = t.cluster().env().Now() + 5s;
+  int limit = 100;
+  t.EventuallyObject(kResourceQuotas, quota, "the new object is counted as " + what, [&](const Value& now) {
+    if (holds(now)) return true;
+    if (!HasStockApiserver(t) || t.cluster().env().Now() < next_count) return false;
+    const Value patch = Value().With({"spec", "hard", what}, std::to_string(++limit));
+    t.MustPatch(kResourceQuotas, quota, client::PatchType::kMerge, patch);
+    next_count = t.cluster().env().Now() + 5s;
+    return false;
+  });
+}
+
 Value WorkloadOf(std::string_view kind) {
   const Value labels = Obj({{"app", "a"}});
   const Value set = Deployment("a", 0, labels).With("kind", kind);
@@ -54,8 +70,7 @@ BEHAVIOUR("config/quota/follows-the-life-of-objects") {
     };
     const int64_t before = used(t.MustGet(kResourceQuotas, "all"));
     t.MustCreate(each.resource, each.object);
-    t.EventuallyObject(kResourceQuotas, "all", "the new object is counted as " + what,
-                       [&](const Value& quota) { return used(quota) > before && used(quota) <= existing(); });
+    AwaitCharged(t, "all", what, [&](const Value& quota) { return used(quota) > before && used(quota) <= existing(); });
     t.MustDelete(each.resource, "a");
     t.EventuallyObject(kResourceQuotas, "all", "only the remaining objects are counted as " + what,
                        [&](const Value& quota) { return used(quota) == existing(); });
@@ -80,12 +95,12 @@ BEHAVIOUR("config/quota/follows-the-life-of-pods-by-scope") {
   const auto expect = [&](std::string_view what, const Value& pod, const std::vector<std::string>& counting) {
     t.Step(std::string(what));
     t.MustCreate(kPods, pod);
-    for (const std::string& scope : counting) AwaitUsed(t, scope, "pods", "1");
-    int64_t all = 0;
+    for (const std::string& scope : counting)
+      AwaitCharged(t, scope, "pods", [](const Value& quota) { return quota["status"]["used"]["pods"] == Value("1"); });
     for (const std::string scope : scopes) {
-      all += t.MustGet(kResourceQuotas, Lower(scope))["status"]["used"]["pods"] == Value("1") ? 1 : 0;
+      if (std::ranges::count(counting, Lower(scope)) > 0) continue;
+      t.ExpectEq(t.MustGet(kResourceQuotas, Lower(scope))["status"]["used"]["pods"], "0", "pods in the scope " + scope);
     }
-    t.ExpectEq(all, counting.size(), "quotas that count the pod");
     t.MustDelete(kPods, "a");
     for (const std::string& scope : counting) AwaitUsed(t, scope, "pods", "0");
   };
