@@ -23,6 +23,7 @@ Status TakeConfiguration(const std::string& path, std::string& kubeconfig, sched
   options.extenders = std::move(configuration->extenders);
   options.queue = configuration->queue;
   options.volume_timeout = configuration->volume_timeout;
+  options.device_timeout = configuration->device_timeout;
   options.leader_elect = configuration->leader_elect;
   options.lease = configuration->lease;
   return {};

@@ -185,13 +185,14 @@ void ReadLease(const Value& file, Configuration& configuration) {
   lease.retry_period = DurationIn(election["retryPeriod"], lease.retry_period);
 }
 
-Duration VolumeTimeout(const Value& profiles) {
+// The arguments of a plugin in the first profile that has any.
+Value FirstArgsOf(std::string_view plugin, const Value& profiles) {
   for (const Value& profile : profiles.items()) {
     for (const Value& config : profile["pluginConfig"].items()) {
-      if (config["name"].AsString() == "VolumeBinding") return config["args"]["bindTimeoutSeconds"].AsInt(600) * 1s;
+      if (config["name"].AsString() == plugin) return config["args"];
     }
   }
-  return 600s;
+  return {};
 }
 
 }  // namespace
@@ -220,7 +221,8 @@ Result<Configuration> ParseConfiguration(std::string_view yaml, const FileReader
     configuration.extenders.push_back(extenders.Read(file["extenders"][i], "extenders[" + std::to_string(i) + "]"));
   }
   const Value profiles = file["profiles"].empty() ? api::Arr({Value::EmptyObject()}) : file["profiles"];
-  configuration.volume_timeout = VolumeTimeout(profiles);
+  configuration.volume_timeout = FirstArgsOf("VolumeBinding", profiles)["bindTimeoutSeconds"].AsInt(600) * 1s;
+  configuration.device_timeout = DurationIn(FirstArgsOf("DynamicResources", profiles)["bindingTimeout"], 600s);
   std::set<std::string> names;
   for (size_t i = 0; i < profiles.items().size(); ++i) {
     const std::string path = "profiles[" + std::to_string(i) + "]";

@@ -16,6 +16,7 @@ struct Configuration {
   std::vector<ExtenderOptions> extenders;
   QueueOptions queue;
   Duration volume_timeout{};
+  Duration device_timeout{};
   bool leader_elect = true;
   client::LeaderElectionOptions lease;
   std::string kubeconfig;                   // "": somebody else knows

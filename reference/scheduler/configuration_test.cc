@@ -104,7 +104,7 @@ profiles:
   const Profile& few = configuration->profiles[1];
   EXPECT_TRUE(few.preempts);
   EXPECT_THAT(Scorers(few), ElementsAre("TaintToleration 3", "NodeAffinity 9", "NodeResourcesFit 1", "VolumeBinding 1",
-                                        "NodeResourcesBalancedAllocation 1", "ImageLocality 1"));
+                                        "DynamicResources 2", "NodeResourcesBalancedAllocation 1", "ImageLocality 1"));
   EXPECT_THAT(Filters(few), testing::Not(testing::Contains("TaintToleration")));
   EXPECT_THAT(Filters(few), testing::Contains("NodeAffinity"));
 }

@@ -26,10 +26,13 @@ void Preemptor::OnPod(const Value& old, const Value& now, bool waits) {
   const std::string key = client::KeyOf(now.is_null() ? old : now);
   const api::PodView pod(now);
   if (now.is_null() || pod.IsBeingDeleted()) leaving_.erase(key);
+  // Another component can nominate a node while the pod is still gated.
+  const api::PodView before(old);
+  const bool is_new = pod.NominatedNodeName() != before.NominatedNodeName() || !before.SchedulingGates().empty();
   if (!waits) {
     if (!cluster_.NominatedNode(key).empty())
       cluster_.Nominate(std::make_shared<const PodInfo>(old.is_null() ? now : old), "");
-  } else if (pod.NominatedNodeName() != api::PodView(old).NominatedNodeName() && cluster_.FindPod(key) == nullptr) {
+  } else if (is_new && cluster_.FindPod(key) == nullptr) {
     cluster_.Nominate(std::make_shared<const PodInfo>(now), std::string(pod.NominatedNodeName()));
   }
 }

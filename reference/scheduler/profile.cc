@@ -22,7 +22,7 @@ constexpr PluginKind kBuiltIn[] = {
     {"VolumeZone", true, false, 1, MakeVolumeZone},
     {"PodTopologySpread", true, true, 2, MakePodTopologySpread},
     {"InterPodAffinity", true, true, 2, MakeInterPodAffinity},
-    {"DynamicResources", true, false, 2, MakeDynamicResources},
+    {"DynamicResources", true, true, 2, MakeDynamicResources},
     {"NodeResourcesBalancedAllocation", false, true, 1, MakeBalancedAllocation},
     {"ImageLocality", false, true, 1, MakeImageLocality},
 };

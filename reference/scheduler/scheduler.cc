@@ -68,9 +68,11 @@ Scheduler::Scheduler(runtime::Env& env, const SchedulerOptions& options, std::un
     options_.profiles.push_back(DefaultProfile());
     options_.profiles.front().scheduler_name = options_.scheduler_name;
   }
+  // An identity has the form HOST_UUID.
+  const std::string host = options_.identity.substr(0, options_.identity.find('_'));
   for (const Profile& profile : options_.profiles) {
     const std::string& name = profile.scheduler_name;
-    desks_[name].reset(new Desk{profile, {env_, *client_, name, "", client::EventFlow::kWhole}});
+    desks_[name].reset(new Desk{profile, {env_, *client_, name, host, client::EventFlow::kWhole}});
   }
   if (!options_.leader_elect) {
     Lead();
@@ -131,6 +133,7 @@ void Scheduler::Decide(const Pod& pod) {
   if (awaiting_volumes_.erase(pod->key) > 0) cluster_.RemovePod(pod->key);
   const Profile& profile = DeskOf(*pod).profile;
   if (AwaitsClaim(*pod, profile)) return queue_.AddUnschedulable(pod, {}, false, env_.Now());
+  if (pod->devices != nullptr) devices_->ReleaseFailed(pod->pod, *pod->devices);
   Feasible feasible = cycle_.Filter(*pod, cluster_, profile);
   if (feasible.nodes.empty()) return FindRoom(pod, Cycle::Failure(std::move(feasible), cluster_));
   const bool asks = std::ranges::any_of(extenders_, [&](const auto& extender) {

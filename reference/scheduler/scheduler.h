@@ -35,6 +35,7 @@ struct SchedulerOptions {
   std::vector<ExtenderOptions> extenders = {};
   QueueOptions queue = {};
   Duration volume_timeout = 10min;  // after which a pod whose volumes are not there is decided on again
+  Duration device_timeout = 10min;  // likewise for the binding conditions of its devices
   // RM-1.3-12: bind by PATCH of spec.nodeName instead of the binding subresource.
   bool bind_by_patch = false;
 };
@@ -97,6 +98,7 @@ class Scheduler {
 
   // scheduler_writes.cc
   void Bind(const Pod& pod, const std::string& node);
+  void OnReserved(const Pod& pod, const std::string& node, const Status& reserved);
   void ChooseBinder(const Pod& pod, const std::string& node);
   void SendBinding(const Pod& pod, const std::string& node);
   void OnBound(const Pod& pod, const std::string& node, const api::ApiResult<api::Value>& result);

@@ -68,7 +68,9 @@ void Scheduler::Lead() {
     });
   }
   watches_->Start([this] { Wake(); });
-  devices_ = std::make_unique<DeviceClaims>(env_, *client_, [this] { Changed({Change::Kind::kStorage, {}, {}}); });
+  devices_ = std::make_unique<DeviceClaims>(env_, *client_, options_.device_timeout, [this] {
+    Changed({Change::Kind::kStorage, {}, {}});
+  });
   devices_->Start([this] { Wake(); });
 }
 

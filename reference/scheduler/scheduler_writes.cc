@@ -26,11 +26,19 @@ void Scheduler::Bind(const Pod& pod, const std::string& node) {
   cluster_.AddPod(pod, node);
   assumed_[pod->key] = pod->uid;
   if (pod->devices == nullptr) return ChooseBinder(pod, node);
-  devices_->Reserve(pod->pod, *pod->devices, cluster_.Find(node)->node,
-                    alive_.Wrap([this, pod, node](const Status& reserved) {
-                      if (reserved.ok()) return ChooseBinder(pod, node);
-                      OnBound(pod, node, api::ApiStatus::BadRequest(reserved.message()));
-                    }));
+  const auto nominate = [this, pod, node] { PatchStatus(*pod, Obj({{"nominatedNodeName", node}})); };
+  devices_->Reserve(pod->pod, *pod->devices, cluster_.Find(node)->node, nominate,
+                    alive_.Wrap([this, pod, node](const Status& reserved) { OnReserved(pod, node, reserved); }));
+}
+
+void Scheduler::OnReserved(const Pod& pod, const std::string& node, const Status& reserved) {
+  const auto assumed = assumed_.find(pod->key);
+  if (assumed == assumed_.end() || assumed->second != pod->uid) return;
+  if (reserved.ok()) return ChooseBinder(pod, node);
+  if (reserved.code() != Code::kFailedPrecondition)
+    return OnBound(pod, node, api::ApiStatus::BadRequest(reserved.message()));
+  TakeBack(pod);
+  OnError(pod, "running PreBind plugin \"DynamicResources\": " + reserved.message());
 }
 
 void Scheduler::ChooseBinder(const Pod& pod, const std::string& node) {

@@ -31,10 +31,8 @@ TEST(IdleFields, AreFoundInPodsAndInEachKindOfTemplate) {
 TEST(IdleFields, AreFoundInListsAndMaps) {
   EXPECT_THAT(IdleIn("", "Pod", "spec: {initContainers: [{}, {securityContext: {seLinuxOptions: {level: s0}}}]}"),
               ElementsAre("spec.initContainers[1].securityContext.seLinuxOptions"));
-  EXPECT_THAT(
-      IdleIn("resource.k8s.io", "ResourceSlice",
-             "spec: {devices: [{allowMultipleAllocations: true, capacity: {a: {requestPolicy: {default: 1}}}}]}"),
-      ElementsAre("spec.devices[0].allowMultipleAllocations", "spec.devices[0].capacity[a].requestPolicy"));
+  EXPECT_THAT(IdleIn("resource.k8s.io", "ResourceSlice", "spec: {devices: [{attributes: {a: {ints: [1]}}}]}"),
+              ElementsAre("spec.devices[0].attributes[a].ints"));
 }
 
 TEST(IdleFields, ValuesThatAskForNothingGetNoWarning) {

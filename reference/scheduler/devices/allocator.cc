@@ -23,6 +23,7 @@ constexpr int kMostSteps = 100'000;
 struct Chosen {
   const DeviceRequest* request;
   const OfferedDevice* device;
+  const DeviceShare* share;  // null unless the device allows multiple allocations
 };
 
 // By its whole name, or without the domain where that is the driver's.
@@ -37,12 +38,12 @@ const Value& AttributeOf(const OfferedDevice& offered, const std::string& name) 
 class Search {
  public:
   Search(const std::vector<Value>& claims, const DeviceOffer& offer, const std::vector<DevicePool>& pools)
-      : claims_(claims), pools_(pools), taken_(offer.taken), chosen_(claims.size()) {
+      : claims_(claims), pools_(pools), taken_(offer.taken), shares_(offer.shares), chosen_(claims.size()) {
     for (const DevicePool& pool : pools) {
       left_.push_back(pool.counters);
       for (const auto* devices : {&pool.devices, &pool.elsewhere}) {
         for (const OfferedDevice& device : *devices) {
-          if (taken_.contains(device.id)) Count(left_.size() - 1, device, false);
+          if (IsInUse(device.id)) Count(left_.size() - 1, device, false);
         }
       }
     }
@@ -91,23 +92,42 @@ class Search {
 
   bool Take(size_t claim, const DeviceRequest& wanted, const DeviceRequest::Candidate& candidate) {
     const OfferedDevice& device = *candidate.device;
-    const auto is_here = [&](const Chosen& chosen) { return chosen.device->id == device.id; };
-    const bool used = wanted.is_admin ? std::ranges::any_of(chosen_[claim], is_here) : taken_.contains(device.id);
-    if (used || !HasRoom(candidate)) return false;
-    chosen_[claim].push_back({&wanted, &device});
+    const bool counts = ConsumesCounters(candidate);
+    if (!IsAvailable(claim, wanted, candidate) || (counts && !HasRoom(candidate))) return false;
+    chosen_[claim].push_back({&wanted, &device, candidate.share ? &*candidate.share : nullptr});
     if (!MeetsConstraints(claim)) {
       chosen_[claim].pop_back();
       return false;
     }
-    if (!wanted.is_admin) taken_.insert(device.id);
-    Count(candidate.pool, device, false);
+    if (!wanted.is_admin && candidate.share) shares_[device.id].push_back(*candidate.share);
+    if (!wanted.is_admin && !candidate.share) taken_.insert(device.id);
+    if (counts) Count(candidate.pool, device, false);
     return true;
   }
 
   void GiveBack(size_t claim, const DeviceRequest& wanted, const DeviceRequest::Candidate& candidate) {
-    Count(candidate.pool, *candidate.device, true);
-    if (!wanted.is_admin) taken_.erase(candidate.device->id);
+    if (!wanted.is_admin && candidate.share) shares_[candidate.device->id].pop_back();
+    if (!wanted.is_admin && !candidate.share) taken_.erase(candidate.device->id);
+    if (ConsumesCounters(candidate)) Count(candidate.pool, *candidate.device, true);
     chosen_[claim].pop_back();
+  }
+
+  bool IsInUse(const DeviceId& id) const {
+    const auto shares = shares_.find(id);
+    return taken_.contains(id) || (shares != shares_.end() && !shares->second.empty());
+  }
+
+  // A shared device consumes its counters only once.
+  bool ConsumesCounters(const DeviceRequest::Candidate& candidate) const {
+    return !candidate.share || !IsInUse(candidate.device->id);
+  }
+
+  bool IsAvailable(size_t claim, const DeviceRequest& wanted, const DeviceRequest::Candidate& candidate) {
+    const DeviceId& id = candidate.device->id;
+    const auto is_here = [&](const Chosen& chosen) { return chosen.device->id == id; };
+    if (wanted.is_admin) return candidate.share.has_value() || std::ranges::none_of(chosen_[claim], is_here);
+    if (!candidate.share) return !IsInUse(id);
+    return !taken_.contains(id) && HasCapacityFor(candidate.device->device, *candidate.share, shares_[id]);
   }
 
   void Count(size_t pool, const OfferedDevice& device, bool back) {
@@ -150,6 +170,7 @@ class Search {
   const std::vector<DevicePool>& pools_;
   std::vector<std::vector<std::vector<DeviceRequest>>> requests_;  // by claim and request: the alternatives
   std::set<DeviceId> taken_;
+  DeviceShares shares_;
   std::vector<DeviceCounters> left_;         // by pool
   std::vector<std::vector<Chosen>> chosen_;  // by claim
   int steps_ = 0;
@@ -161,6 +182,14 @@ Value ResultOf(const Chosen& chosen) {
                       {"pool", chosen.device->id.pool},
                       {"device", chosen.device->id.device}});
   if (chosen.request->is_admin) result = result.With("adminAccess", true);
+  for (const char* field : {"bindingConditions", "bindingFailureConditions"}) {
+    if (const Value& types = chosen.device->device[field]; !types.empty()) result = result.With(field, types);
+  }
+  if (chosen.share != nullptr) {
+    result = result.With("shareID", "");
+    for (const auto& [name, amount] : *chosen.share)
+      result = result.With({"consumedCapacity", std::string_view(name)}, amount.ToString());
+  }
   const Value& tolerations = chosen.request->spec["tolerations"];
   return tolerations.empty() ? result : result.With("tolerations", tolerations);
 }
@@ -235,6 +264,8 @@ Value AllocationOf(const Value& claim, const std::vector<Chosen>& chosen) {
   return nodes.is_null() ? allocation : allocation.With("nodeSelector", nodes);
 }
 
+DeviceId IdOf(const Value& result) { return {result["driver"].str(), result["pool"].str(), result["device"].str()}; }
+
 }  // namespace
 
 Result<std::optional<std::vector<Value>>> AllocateDevices(const std::vector<Value>& claims, const DeviceOffer& offer,
@@ -251,10 +282,18 @@ Result<std::optional<std::vector<Value>>> AllocateDevices(const std::vector<Valu
 std::set<DeviceId> DevicesOf(const Value& allocation) {
   std::set<DeviceId> devices;
   for (const Value& result : allocation["devices"]["results"].items()) {
-    if (!result["adminAccess"].AsBool())
-      devices.insert({result["driver"].str(), result["pool"].str(), result["device"].str()});
+    if (!result["adminAccess"].AsBool() && !result.Has("shareID")) devices.insert(IdOf(result));
   }
   return devices;
+}
+
+void AddSharesOf(const Value& allocation, DeviceShares& shares) {
+  for (const Value& result : allocation["devices"]["results"].items()) {
+    if (result["adminAccess"].AsBool() || !result.Has("shareID")) continue;
+    DeviceShare& share = shares[IdOf(result)].emplace_back();
+    for (const api::Member& amount : result["consumedCapacity"].members())
+      share[std::string(amount.key.text())] = Quantity::OrZero(amount.value);
+  }
 }
 
 }  // namespace kp::scheduler

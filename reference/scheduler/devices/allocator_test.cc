@@ -144,6 +144,39 @@ spec:
   EXPECT_EQ(Allocated({"requests: [{name: r, exactly: {deviceClassName: gpu}}]"}), "r=half-2");
 }
 
+std::string RequestFor(const std::string& amount) {
+  return "requests: [{name: r, exactly: {deviceClassName: gpu, capacity: {requests: {x: '" + amount + "'}}}}]";
+}
+
+TEST_F(AllocatorTest, SkipsDevicesThatAreTooSmall) {
+  offer.slices[0] = offer.slices[0].With(
+      {"spec", "devices"},
+      Yaml("[{name: a}, {name: b, capacity: {x: {value: '3'}}}, {name: c, capacity: {x: {value: '4'}}}]"));
+  EXPECT_EQ(Allocated({RequestFor("4")}), "r=c");
+  EXPECT_FALSE(allocations[0]["devices"]["results"][0].Has("shareID"));
+}
+
+TEST_F(AllocatorTest, SharesADeviceUntilItsCapacityIsUsed) {
+  offer.slices[0] = offer.slices[0].With(
+      {"spec", "devices"}, Yaml("[{name: a, allowMultipleAllocations: true, capacity: {x: {value: '10'}}}]"));
+  EXPECT_EQ(Allocated({RequestFor("7"), RequestFor("4")}), "none");
+  ASSERT_EQ(Allocated({RequestFor("7")}), "r=a");
+  EXPECT_TRUE(DevicesOf(allocations[0]).empty());
+  AddSharesOf(allocations[0], offer.shares);
+  EXPECT_EQ(Allocated({RequestFor("4")}), "none");
+  EXPECT_EQ(Allocated({RequestFor("-1")}), "none");
+  EXPECT_EQ(Allocated({RequestFor("3")}), "r=a");
+}
+
+TEST_F(AllocatorTest, RoundsARequestUpToTheNextStep) {
+  offer.slices[0] = offer.slices[0].With(
+      {"spec", "devices"}, Yaml("[{name: a, allowMultipleAllocations: true, capacity: {x: {value: '100', "
+                                "requestPolicy: {default: '3', validRange: {min: '3', max: '11', step: '4'}}}}}]"));
+  ASSERT_EQ(Allocated({RequestFor("4")}), "r=a");
+  EXPECT_EQ(allocations[0]["devices"]["results"][0]["consumedCapacity"]["x"], Value("7"));
+  EXPECT_EQ(Allocated({RequestFor("12")}), "none");
+}
+
 TEST_F(AllocatorTest, AvoidsTaintsThatAreNotTolerated) {
   const Value taint = Yaml("[{key: broken, effect: NoSchedule}]");
   const Value devices = offer.slices[0]["spec"]["devices"];

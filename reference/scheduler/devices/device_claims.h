@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "reference/client/informer.h"
 #include "reference/scheduler/devices/pod_devices.h"
@@ -15,7 +16,7 @@ namespace kp::scheduler {
 class DeviceClaims {
  public:
   // `changed`: pods that fitted nowhere may fit now.
-  DeviceClaims(runtime::Env& env, client::KubeClient& client, std::function<void()> changed);
+  DeviceClaims(runtime::Env& env, client::KubeClient& client, Duration binding_timeout, std::function<void()> changed);
 
   // `on_progress` runs after each list and each event.
   void Start(const std::function<void()>& on_progress);
@@ -25,8 +26,12 @@ class DeviceClaims {
   std::shared_ptr<const PodDevices> Of(const api::Value& pod) const;
 
   // Writes into the claims which devices they get on this node, and that the pod uses them. With an error nothing more
-  // is written: the pod has to be decided on again.
-  void Reserve(const api::Value& pod, const PodDevices& devices, const api::Value& node, Completion<Status> done);
+  // is written: the pod has to be decided on again. Completes once the binding conditions of all devices are true, and
+  // calls `on_wait` first if they are not true yet. kFailedPrecondition says that this wait has failed.
+  void Reserve(const api::Value& pod, const PodDevices& devices, const api::Value& node, std::function<void()> on_wait,
+               Completion<Status> done);
+  // Removes the pod's reservation from its failed claims, and deallocates those that have no other user.
+  void ReleaseFailed(const api::Value& pod, const PodDevices& devices);
 
  private:
   struct Step {
@@ -35,7 +40,9 @@ class DeviceClaims {
   };
   struct Reservation {
     api::Value user;
-    std::vector<Step> steps;  // the last one is next
+    std::vector<Step> steps;         // the last one is next
+    std::vector<api::Value> claims;  // after their steps; the informer may still have older versions
+    std::function<void()> on_wait;
     Completion<Status> done;
   };
   using SharedReservation = std::shared_ptr<Reservation>;
@@ -44,9 +51,13 @@ class DeviceClaims {
   void Next(const SharedReservation& reservation);
   void Allocate(const SharedReservation& reservation, const api::Value& claim);
   void Fail(const SharedReservation& reservation, const api::Value& claim, const api::ApiStatus& error);
+  void AwaitDevices(const SharedReservation& reservation);
+  Result<bool> AreDevicesReady(const Reservation& reservation) const;
+  void EndWait(const SharedReservation& reservation, const Status& status);
 
   runtime::Env& env_;
   client::KubeClient& client_;
+  Duration binding_timeout_;
   std::function<void()> changed_;
   client::Informer claims_;
   client::Informer classes_;
@@ -54,6 +65,7 @@ class DeviceClaims {
   client::Informer taint_rules_;
   // What is being written, until the copy of the claims shows it: by the claim's uid.
   std::map<std::string, api::Value> pending_;
+  std::vector<SharedReservation> awaiting_devices_;
   Alive alive_;
 };
 

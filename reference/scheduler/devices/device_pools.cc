@@ -25,9 +25,10 @@ void AddDevices(const Value& slice, const Value& node, DevicePool& pool) {
   const bool each = spec["perDeviceNodeSelection"].AsBool();
   for (const Value& device : spec["devices"].items()) {
     const Value& place = each ? device : spec;
+    const Value& only_node = device["bindsToNode"].AsBool() ? node["metadata"]["name"] : place["nodeName"];
     OfferedDevice offered{.id = {pool.driver, pool.name, device["name"].str()},
                           .device = device,
-                          .node = place["nodeName"].str(),
+                          .node = only_node.str(),
                           .nodes = place["nodeSelector"]};
     (IsFor(place, node) ? pool.devices : pool.elsewhere).push_back(std::move(offered));
   }
@@ -35,6 +36,7 @@ void AddDevices(const Value& slice, const Value& node, DevicePool& pool) {
 
 void AddCounters(const Value& slice, DevicePool& pool) {
   for (const Value& set : slice["spec"]["sharedCounters"].items()) {
+    pool.invalid |= pool.counters.contains(set["name"].str());
     auto& counters = pool.counters[set["name"].str()];
     for (const api::Member& counter : set["counters"].members())
       counters[std::string(counter.key.text())] = api::Quantity::OrZero(counter.value["value"]);
@@ -45,6 +47,11 @@ bool HasTwins(const DevicePool& pool) {
   std::set<std::string> names;
   return std::ranges::any_of(pool.devices,
                              [&](const OfferedDevice& device) { return !names.insert(device.id.device).second; });
+}
+
+bool HasNoBindingConditions(const DevicePool& pool) {
+  return std::ranges::all_of(pool.devices,
+                             [](const OfferedDevice& each) { return each.device["bindingConditions"].empty(); });
 }
 
 int64_t GenerationOf(const Value& slice) { return slice["spec"]["pool"]["generation"].AsInt(); }
@@ -68,9 +75,10 @@ std::vector<DevicePool> PoolsFor(const std::vector<Value>& slices, const Value& 
     }
     if (pool.devices.empty()) continue;
     pool.incomplete = static_cast<int64_t>(members.size()) != members[0]["spec"]["pool"]["resourceSliceCount"].AsInt();
-    pool.invalid = HasTwins(pool);
+    pool.invalid |= HasTwins(pool);
     pools.push_back(std::move(pool));
   }
+  std::stable_partition(pools.begin(), pools.end(), HasNoBindingConditions);
   return pools;
 }
 

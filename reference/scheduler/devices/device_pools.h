@@ -40,7 +40,7 @@ struct DevicePool {
   DeviceCounters counters;
 };
 
-// The pools that have something for the node, by driver and name.
+// The pools that have something for the node, by driver and name. Those with binding conditions come last.
 std::vector<DevicePool> PoolsFor(const std::vector<api::Value>& slices, const api::Value& node);
 
 }  // namespace kp::scheduler

@@ -38,13 +38,15 @@ Status AddCandidates(const std::vector<DevicePool>& pools, DeviceRequest& reques
                                       (pools[i].incomplete ? "being updated" : "invalid")};
     }
     for (const OfferedDevice& offered : pools[i].devices) {
-      // Nobody here waits for the conditions that such a device needs.
-      if (!offered.device["bindingConditions"].empty()) continue;
       Result<bool> fits = MeetsAll(request.device_class["spec"]["selectors"], offered);
       if (fits.ok() && *fits) fits = MeetsAll(request.spec["selectors"], offered);
       if (!fits.ok())
         return {fits.status().code(), "request " + request.name + ": CEL runtime error: " + fits.status().message()};
-      if (*fits && !IsRepelled(request.spec, offered.device)) request.candidates.push_back({i, &offered});
+      if (!*fits || IsRepelled(request.spec, offered.device)) continue;
+      std::optional<DeviceShare> share = ShareFor(request.spec, offered.device);
+      if (!share) continue;
+      if (!offered.device["allowMultipleAllocations"].AsBool()) share.reset();
+      request.candidates.push_back({i, &offered, std::move(share)});
     }
   }
   return Status::Ok();

@@ -20,6 +20,7 @@ struct DeviceRequest {
   struct Candidate {
     size_t pool;
     const OfferedDevice* device;
+    std::optional<DeviceShare> share;  // only if the device allows multiple allocations
   };
   std::vector<Candidate> candidates;
 

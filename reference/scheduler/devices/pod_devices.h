@@ -14,6 +14,7 @@ struct PodDevices {
   bool lacks_claim = false;         // a claim is missing, terminating or owned by another pod
   std::vector<api::Value> places;   // NodeSelectors of claims that have their devices already
   std::vector<api::Value> waiting;  // claims that have none yet
+  std::vector<api::Value> failed;   // claims whose devices have failed, or were not ready in time
   std::vector<api::Value> all;
   DeviceOffer offer;
 };
