@@ -2,6 +2,7 @@
 // Source: kubernetes pkg/controller/resourceclaim/controller.go.
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
@@ -23,6 +24,8 @@ constexpr std::string_view kPodClaim = "resource.kubernetes.io/pod-claim-name";
 constexpr std::string_view kInUse = "resource.kubernetes.io/delete-protection";
 // The rest of a name is for a hyphen and five random characters.
 constexpr size_t kLongestStem = 57;
+// Source: k8s.io/api/resource/v1, ResourceClaimReservedForMaxSize.
+constexpr size_t kMostUsers = 256;
 
 std::string StemOf(std::string_view pod, std::string_view claim) {
   const std::string stem = std::string(pod) + "-" + std::string(claim) + "-";
@@ -57,7 +60,7 @@ class PodClaims : public Controller {
  public:
   std::string_view name() const override { return "resourceclaim"; }
   std::vector<Watch> watches() const override {
-    return {{kPods, WakePod}, {kResourceClaims, WakeOwningPod}, {kResourceClaimTemplates, WakeWaiting}};
+    return {{kPods, WakePod}, {kResourceClaims, WakePodsOfClaim}, {kResourceClaimTemplates, WakeWaiting}};
   }
 
   Plan Reconcile(const ClusterView& view, const std::string& key, WallTime) const override {
@@ -82,6 +85,7 @@ class PodClaims : public Controller {
       }
     }
     if (names != before) plan.writes.push_back(Tell(pod, names));
+    if (!pod.NodeName().empty()) Reserve(view, pod, names, plan);
     return plan;
   }
 
@@ -102,6 +106,26 @@ class PodClaims : public Controller {
     plan.writes.push_back(std::move(write));
   }
 
+  // The scheduler never sees a pod that is created with a nodeName, and its kubelet waits for the reservations.
+  static void Reserve(const ClusterView& view, const PodView& pod, std::map<std::string, std::string> generated,
+                      Plan& plan) {
+    std::set<std::string> seen;
+    for (const Value& wanted : pod.Spec()["resourceClaims"].items()) {
+      const bool is_shared = wanted.Has("resourceClaimName");
+      const std::string name = is_shared ? wanted["resourceClaimName"].str() : generated[wanted["name"].str()];
+      const MetadataView claim(view.Get(kResourceClaims, pod.Namespace(), name));
+      const Value& status = claim.object()["status"];
+      if (!status.Has("allocation") || claim.IsBeingDeleted() || !(is_shared || claim.IsControlledBy(pod.Uid())))
+        continue;
+      const Value& users = status["reservedFor"];
+      const auto is_pod = [&](const Value& user) { return user["uid"].AsString() == pod.Uid(); };
+      if (std::ranges::any_of(users.items(), is_pod) || users.size() >= kMostUsers || !seen.insert(name).second)
+        continue;
+      const Value user = Obj({{"resource", "pods"}, {"name", pod.Name()}, {"uid", pod.Uid()}});
+      plan.SetStatus(kResourceClaims, claim.object(), status.With("reservedFor", users.Append(user)));
+    }
+  }
+
   static Write Tell(const PodView& pod, const std::map<std::string, std::string>& names) {
     std::vector<Value> statuses;
     for (const auto& [name, claim] : names) {
@@ -113,12 +137,22 @@ class PodClaims : public Controller {
   }
 
   static void WakePod(const Change& change, const ClusterView&, Keys& keys) {
-    if (HasTemplates(PodView(change.now))) keys.insert(client::KeyOf(change.now));
+    if (!PodView(change.now).Spec()["resourceClaims"].empty()) keys.insert(client::KeyOf(change.now));
   }
-  static void WakeOwningPod(const Change& change, const ClusterView& view, Keys& keys) {
+  static void WakePodsOfClaim(const Change& change, const ClusterView& view, Keys& keys) {
     const Value& claim = change.object();
     const ClusterView::Place* owner = view.Find(MetadataView(claim).ControllerUid());
     if (owner != nullptr && owner->resource == kPods) keys.insert(owner->key);
+    // A pod can get its reservation when the claim is allocated, or when a full list of users shrinks.
+    const Value& before = change.old["status"];
+    const bool was_open = before.Has("allocation") && before["reservedFor"].size() < kMostUsers;
+    if (!change.now["status"].Has("allocation") ||
+        (was_open && change.old["metadata"]["uid"] == claim["metadata"]["uid"]))
+      return;
+    const auto is_it = [&](const Value& wanted) { return wanted["resourceClaimName"] == claim["metadata"]["name"]; };
+    for (const PodView& pod : view.List<PodView>(kPods, MetadataView(claim).Namespace())) {
+      if (std::ranges::any_of(pod.Spec()["resourceClaims"].items(), is_it)) keys.insert(client::KeyOf(pod.object()));
+    }
   }
   static void WakeWaiting(const Change& change, const ClusterView& view, Keys& keys) {
     if (!change.old.is_null()) return;

@@ -66,6 +66,19 @@ TEST_F(ResourceClaimsTest, AreMadeByTheTemplatesOfPods) {
   EXPECT_TRUE(Make().empty());
 }
 
+TEST_F(ResourceClaimsTest, AreReservedForAPodThatNamesItsNode) {
+  Put(kPods, pods_,
+      pods_["ns/p"].With("spec", Yaml("{nodeName: a, resourceClaims: [{name: own, resourceClaimName: c}]}")));
+  const Value claim = Yaml("{metadata: {name: c, namespace: ns, uid: v}}");
+  Put(kResourceClaims, claims_, claim);
+  EXPECT_TRUE(Make().empty());
+  Put(kResourceClaims, claims_, claim.With("status", Yaml("{allocation: {devices: {}}}")));
+  EXPECT_THAT(WokenBy(kResourceClaims, claim, claims_["ns/c"], *MakePodClaims({}), view_), ElementsAre("ns/p"));
+  const Plan plan = Make();
+  ASSERT_EQ(plan.writes.size(), 1U);
+  EXPECT_EQ(plan.writes[0].body["status"]["reservedFor"], Yaml("[{resource: pods, name: p, uid: u}]"));
+}
+
 TEST_F(ResourceClaimsTest, WaitForTheirTemplate) {
   templates_.clear();
   const Plan plan = Make();
