@@ -1,5 +1,6 @@
 // Fills the Secrets that people create for a lasting token of a ServiceAccount, and deletes those whose account is
-// gone. Source: kubernetes pkg/controller/serviceaccount/tokens_controller.go.
+// gone. When such a Secret is deleted, its account no longer lists it.
+// Source: kubernetes pkg/controller/serviceaccount/tokens_controller.go.
 #include "reference/api/codecs/json.h"
 #include "reference/api/policy/account_token.h"
 #include "reference/base/strings.h"
@@ -37,13 +38,11 @@ class AccountTokens : public Controller {
 
   std::vector<Watch> watches() const override {
     if (signer_ == nullptr) return {};
-    const auto wake = [](const Change& change, const ClusterView&, Keys& keys) {
-      if (AccountToken(change.object()).IsOne()) keys.insert(client::KeyOf(change.object()));
-    };
-    return {{kSecrets, wake}, {kServiceAccounts, WakeTokensOfAccount}};
+    return {{kSecrets, WakeToken}, {kServiceAccounts, WakeTokensOfAccount}};
   }
 
   Plan Reconcile(const ClusterView& view, const std::string& key, WallTime) const override {
+    if (const auto parts = Split(key, '/'); parts.size() == 3) return Unlist(view, parts[0], parts[1], parts[2]);
     Plan plan;
     const AccountToken secret(view.Get(kSecrets, key));
     if (!secret.IsOne() || secret.IsBeingDeleted()) return plan;
@@ -61,6 +60,31 @@ class AccountTokens : public Controller {
   }
 
  private:
+  // The key of a deleted Secret is "namespace/name/account", since nothing else records whose token it was.
+  static void WakeToken(const Change& change, const ClusterView& view, Keys& keys) {
+    const AccountToken secret(change.object());
+    if (!secret.IsOne()) return;
+    const std::string key = client::KeyOf(secret.object());
+    keys.insert(key);
+    if (!change.now.is_null()) return;
+    const MetadataView account(view.Get(kServiceAccounts, secret.Namespace(), secret.Account()));
+    if (!account.IsAbsent() && secret.IsOf(account)) keys.insert(key + "/" + std::string(account.Name()));
+  }
+
+  static Plan Unlist(const ClusterView& view, std::string_view ns, std::string_view secret, std::string_view name) {
+    Plan plan;
+    const Value& account = view.Get(kServiceAccounts, ns, name);
+    std::vector<Value> others;
+    for (const Value& listed : account["secrets"].items()) {
+      if (listed["name"].AsString() != secret) others.push_back(listed);
+    }
+    if (others.size() == account["secrets"].size() || !view.Get(kSecrets, ns, secret).is_null()) return plan;
+    const Value next = others.empty() ? account.Without("secrets") : account.With("secrets", Value::Array(others));
+    plan.guards.emplace_back(ObjectIsAbsent{{kSecrets, std::string(ns), std::string(secret), ""}});
+    plan.writes.push_back(Write::Update(client::RefTo(kServiceAccounts, account), next));
+    return plan;
+  }
+
   static void WakeTokensOfAccount(const Change& change, const ClusterView& view, Keys& keys) {
     const MetadataView account(change.object());
     for (const AccountToken& secret : view.List<AccountToken>(kSecrets, account.Namespace())) {
