@@ -1,5 +1,8 @@
 #include "reference/controllers/endpoints/slice_planner.h"
 
+#include <algorithm>
+#include <numeric>
+
 #include "reference/client/resources.h"
 
 namespace kp::controllers {
@@ -25,20 +28,35 @@ void SlicePlanner::Place(const Value& ports, std::map<std::string, Value> endpoi
     }
   }
   auto next = endpoints.begin();
-  for (std::vector<Value>& slice : content) {
+  const auto fill = [&](std::vector<Value>& slice) {
     while (next != endpoints.end() && slice.size() < kMaxPerSlice) slice.push_back((next++)->second);
+  };
+  std::vector<size_t> fullest_first(slices.size());
+  std::iota(fullest_first.begin(), fullest_first.end(), 0);
+  std::ranges::stable_sort(fullest_first, [&](size_t a, size_t b) { return content[a].size() > content[b].size(); });
+  for (const size_t i : fullest_first) {
+    if (next == endpoints.end()) break;
+    const bool changes = content[i].empty() || !std::ranges::equal(content[i], slices[i]["endpoints"].items()) ||
+                         slices[i]["metadata"]["labels"] != Labels();
+    if (changes) fill(content[i]);
   }
+  while (static_cast<size_t>(std::distance(next, endpoints.end())) >= kMaxPerSlice) {
+    std::vector<Value> full;
+    fill(full);
+    Create(ports, std::move(full));
+  }
+  const auto left = static_cast<size_t>(std::distance(next, endpoints.end()));
+  const auto roomy =
+      std::ranges::find_if(fullest_first, [&](size_t i) { return content[i].size() + left <= kMaxPerSlice; });
+  std::vector<Value> rest;
+  fill(roomy == fullest_first.end() ? rest : content[*roomy]);
+  if (!rest.empty()) Create(ports, std::move(rest));
   for (size_t i = 0; i < slices.size(); ++i) {
     if (content[i].empty()) {
       Drop(slices[i]);
     } else {
       Update(slices[i], ports, std::move(content[i]));
     }
-  }
-  while (next != endpoints.end()) {
-    std::vector<Value> rest;
-    while (next != endpoints.end() && rest.size() < kMaxPerSlice) rest.push_back((next++)->second);
-    Create(ports, std::move(rest));
   }
 }
 

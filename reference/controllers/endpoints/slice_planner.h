@@ -16,8 +16,9 @@ namespace kp::controllers {
 inline constexpr std::string_view kSliceManagedBy = "endpointslice.kubernetes.io/managed-by";
 inline constexpr std::string_view kSliceManager = "endpointslice-controller.k8s.io";
 
-// An endpoint stays in the slice where it is, new ones fill gaps, and only what is left makes a new slice. A slice that
-// is left over becomes a new one before any is created or deleted, so that no reader sees the old beside the new.
+// An endpoint stays in the slice where it is, and new ones first fill the slices that change anyway. The rest goes into
+// new slices, or into one unchanged slice that has room for all of it. A slice that is left over becomes a new one
+// before any is created or deleted, so that no reader sees the old beside the new.
 class SlicePlanner {
  public:
   // All its slices are of one family, which a slice cannot change.
