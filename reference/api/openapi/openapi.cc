@@ -44,9 +44,9 @@ Value WriteParameters(bool is_patch) {
   return Value::Array(std::move(parameters));
 }
 
-Value Content(const std::vector<std::string_view>& media_types, std::string_view schema) {
+Value Content(const std::vector<std::string_view>& media_types, const Value& schema) {
   std::vector<Member> content;
-  for (std::string_view type : media_types) content.push_back({Key(type), Obj({{"schema", OpenApiRef(schema)}})});
+  for (std::string_view type : media_types) content.push_back({Key(type), Obj({{"schema", schema}})});
   return Value::Object(std::move(content));
 }
 
@@ -65,7 +65,7 @@ class Paths {
     if (kind.HasVerb("list")) verbs = verbs.With("get", Read(kind, "list", kind.gvk));
     if (kind.HasVerb("create")) verbs = verbs.With("post", Write(kind, "post", kind.gvk));
     if (kind.HasVerb("deletecollection")) {
-      verbs = verbs.With("delete", Operation("deletecollection", kind.gvk, Value::EmptyArray()));
+      verbs = verbs.With("delete", Operation(kind, "deletecollection", kind.gvk, Value::EmptyArray()));
     }
     AddPath(kind, collection, std::move(verbs), false);
     if (kind.namespaced && kind.HasVerb("list")) {
@@ -84,33 +84,39 @@ class Paths {
     return root_ + (kind.namespaced ? "/namespaces/{namespace}/" : "/") + kind.plural;
   }
 
-  static Value Operation(std::string_view action, const GroupVersionKind& gvk, Value parameters) {
-    const Value operation = Obj(
-        {{"x-kubernetes-action", action},
-         {"x-kubernetes-group-version-kind", Gvk(gvk)},
-         {"responses", Obj({{"200", Obj({{"description", "OK"}})}, {"401", Obj({{"description", "Unauthorized"}})}})}});
+  // A deletion returns a Status or the object, and the type of a subresource may be missing from this document.
+  static Value ResponseSchema(const Kind& kind, std::string_view action, const GroupVersionKind& gvk) {
+    const std::string& name = kind.message->openapi_name;
+    if (gvk != kind.gvk || action.starts_with("delete")) return Obj({{"type", "object"}});
+    return OpenApiRef(action == "list" ? name.substr(0, name.rfind('.') + 1) + ListKindOf(kind) : name);
+  }
+
+  static Value Operation(const Kind& kind, std::string_view action, const GroupVersionKind& gvk, Value parameters) {
+    const Value content = Content({"application/json", "application/yaml"}, ResponseSchema(kind, action, gvk));
+    const Value operation = Obj({{"x-kubernetes-action", action},
+                                 {"x-kubernetes-group-version-kind", Gvk(gvk)},
+                                 {"responses", Obj({{"200", Obj({{"description", "OK"}, {"content", content}})},
+                                                    {"401", Obj({{"description", "Unauthorized"}})}})}});
     return WithParameters(operation, std::move(parameters));
   }
 
   static Value Read(const Kind& kind, std::string_view action, const GroupVersionKind& gvk) {
-    Value operation = Operation(action, gvk, Value::EmptyArray());
-    if (action != "get" || gvk != kind.gvk) return operation;
-    Value content = Content({"application/json", "application/yaml"}, kind.message->openapi_name);
-    return operation.With({"responses", "200", "content"}, content);
+    return Operation(kind, action, gvk, Value::EmptyArray());
   }
 
   static Value Write(const Kind& kind, std::string_view action, const GroupVersionKind& gvk) {
-    Value operation = Operation(action, gvk, WriteParameters(action == "patch"));
+    Value operation = Operation(kind, action, gvk, WriteParameters(action == "patch"));
     if (action == "patch") {
       std::vector<std::string_view> forms = {"application/apply-patch+yaml", "application/json-patch+json",
                                              "application/merge-patch+json"};
       // The merge extensions are in the schemas, so the client may build strategic patches from them.
       if (CustomSchemaOf(kind) == nullptr) forms.push_back("application/strategic-merge-patch+json");
-      return operation.With("requestBody", Obj({{"required", true}, {"content", Content(forms, kPatchSchema)}}));
+      return operation.With("requestBody",
+                            Obj({{"required", true}, {"content", Content(forms, OpenApiRef(kPatchSchema))}}));
     }
     if (gvk != kind.gvk) return operation;
-    return operation.With("requestBody",
-                          Obj({{"required", true}, {"content", Content({"*/*"}, kind.message->openapi_name)}}));
+    return operation.With("requestBody", Obj({{"required", true},
+                                              {"content", Content({"*/*"}, OpenApiRef(kind.message->openapi_name))}}));
   }
 
   void AddNamed(const Kind& kind, const std::string& path, const GroupVersionKind& gvk,
@@ -121,7 +127,8 @@ class Paths {
     if (has.contains("get")) operations = operations.With("get", Read(kind, "get", gvk));
     if (has.contains("update")) operations = operations.With("put", Write(kind, "put", gvk));
     if (has.contains("patch")) operations = operations.With("patch", Write(kind, "patch", gvk));
-    if (has.contains("delete")) operations = operations.With("delete", Operation("delete", gvk, Value::EmptyArray()));
+    if (has.contains("delete"))
+      operations = operations.With("delete", Operation(kind, "delete", gvk, Value::EmptyArray()));
     if (is_subresource && has.contains("create")) operations = operations.With("post", Write(kind, "post", gvk));
     AddPath(kind, path, std::move(operations), true);
   }

@@ -171,9 +171,7 @@ std::string Described(const Value& paths) {
       for (const Member& type : verb.value["requestBody"]["content"].members()) {
         text += " < " + std::string(type.key.text());
       }
-      for (const Member& type : verb.value["responses"]["200"]["content"].members()) {
-        text += " > " + std::string(type.key.text());
-      }
+      EXPECT_TRUE(verb.value["responses"]["200"]["content"].Has("application/json")) << path.key.text();
       text += "\n";
     }
   }
@@ -187,7 +185,7 @@ TEST(OpenApi, EachVerbIsAnOperationOfItsPath) {
   post: post Thing dryRun fieldManager fieldValidation < */*
 /apis/example.com/v1/namespaces/{namespace}/things/{name}: name namespace
   delete: delete Thing
-  get: get Thing > application/json > application/yaml
+  get: get Thing
   patch: patch Thing dryRun fieldManager fieldValidation force < application/apply-patch+yaml )"
                                           R"(< application/json-patch+json < application/merge-patch+json )"
                                           R"(< application/strategic-merge-patch+json

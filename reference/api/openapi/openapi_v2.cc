@@ -28,8 +28,11 @@ Value ReferenceOf(const Value& newer) {
 Value SchemaOf(const Value& newer) {
   const Value& wrapped = newer["allOf"][0];
   if (!wrapped.is_null() || newer.Has("$ref")) {
-    const Value reference = Obj({{"$ref", ReferenceOf(wrapped.is_null() ? newer : wrapped)}});
-    return newer.Has("description") ? reference.With("description", newer["description"]) : reference;
+    Value reference = Obj({{"$ref", ReferenceOf(wrapped.is_null() ? newer : wrapped)}});
+    for (const char* kept : {"description", "x-kubernetes-patch-strategy"}) {
+      if (newer.Has(kept)) reference = reference.With(kept, newer[kept]);
+    }
+    return reference;
   }
   Value schema = newer;
   // There is no choice of types: a number or a text counts as text.

@@ -187,7 +187,11 @@ bool Documents::ServeOpenApi(Call& call) {
   if (!document) return false;
   transport::Headers headers{{"content-type", "application/json"}};
   // The URL of the index holds the hash, so what it names never changes.
-  if (call.request.HasQuery("hash")) {
+  if (const std::string_view hash = call.request.Query("hash"); !hash.empty()) {
+    if (hash != document->hash) {
+      call.AnswerBytes(301, {{"location", call.info.path + "?hash=" + document->hash}}, "");
+      return true;
+    }
     headers.Add("cache-control", "public, immutable");
     headers.Add("expires", "Fri, 31 Dec 2100 23:59:59 GMT");
   }

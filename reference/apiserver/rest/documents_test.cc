@@ -97,7 +97,9 @@ TEST(Documents, MayBeKeptForEverUnderTheirHash) {
   TestServer t;
   const std::string path = "/openapi/v3/api/v1";
   EXPECT_FALSE(t.Do("GET", path)->headers.Has("cache-control"));
-  const auto by_hash = t.Do("GET", path + "?hash=x");
+  const auto outdated = t.Do("GET", path + "?hash=x");
+  ASSERT_EQ(outdated->status, 301);
+  const auto by_hash = t.Do("GET", std::string(outdated->headers.Get("location")));
   EXPECT_EQ(by_hash->headers.Get("cache-control"), "public, immutable");
   EXPECT_TRUE(by_hash->headers.Has("expires"));
 }
