@@ -18,6 +18,8 @@ using api::Value;
 namespace {
 
 constexpr Duration kRetry = 100ms;
+// Upstream maintains the objects of flow control once in this time.
+constexpr Duration kFlowMaintenance = 1min;
 
 ObjectKey KeyOf(const Value& object) {
   const api::GroupVersionKind gvk = api::GroupVersionKind::Of(object);
@@ -116,6 +118,13 @@ Value WithDefaultFlow(const Value& stored, const Value& wanted) {
   return is_kept && name != "exempt" && name != "catch-all" ? stored : stored.With("spec", wanted["spec"]);
 }
 
+// An object that claims to be maintained by the server, but is not one of its defaults.
+bool IsStaleFlow(const api::Kind& kind, const Value& object) {
+  const Value& meta = object["metadata"];
+  return meta["annotations"]["apf.kubernetes.io/autoupdate-spec"] == Value("true") && meta["finalizers"].empty() &&
+         DefaultFlow(kind.gvk.kind, meta["name"].AsString()).is_null();
+}
+
 Value Merged(const Value& stored, const Value& wanted, WallTime now) {
   const std::string_view kind = wanted["kind"].AsString();
   if (stored.is_null()) return wanted;
@@ -145,6 +154,9 @@ void Bootstrap::Start(runtime::Task done) {
   for (const Value& object : DefaultFlows()) {
     WatchForDeletion(object);
     objects.push_back(object);
+  }
+  for (const char* kind : {"FlowSchema", "PriorityLevelConfiguration"}) {
+    WatchForStaleFlows(api::BuiltinKind("flowcontrol.apiserver.k8s.io", "v1", kind));
   }
   if (!options_.trust.is_null()) {
     WatchForDeletion(options_.trust);
@@ -199,6 +211,32 @@ void Bootstrap::WatchForDeletion(const Value& object) {
     if (!event || event->type != ChangeType::kDeleted || event->key != name) return;
     env_.Post(alive_.Wrap([this, object] { Ensure(object, [] {}); }));
   });
+}
+
+void Bootstrap::WatchForStaleFlows(const api::Kind& kind) {
+  const auto check_all = [this, &kind] {
+    for (const auto& [name, entry] : storage_.Cache(kind).objects()) DeleteStaleFlowLater(kind, entry.object);
+  };
+  check_all();
+  storage_.Cache(kind).AddObserver([this, &kind, check_all](const CacheEvent* event) {
+    event == nullptr ? check_all() : DeleteStaleFlowLater(kind, event->object);
+  });
+}
+
+void Bootstrap::DeleteStaleFlowLater(const api::Kind& kind, const Value& object) {
+  const std::string uid = object["metadata"]["uid"].str();
+  if (!IsStaleFlow(kind, object) || !stale_flows_.insert(uid).second) return;
+  const auto decide = [&kind, uid](const Value& current) -> ApiResult<Decision> {
+    const bool is_stale = current["metadata"]["uid"].AsString() == uid && IsStaleFlow(kind, current);
+    return is_stale ? Decision::Delete(current) : Decision::Keep(current);
+  };
+  env_.After(kFlowMaintenance, alive_.Wrap([this, &kind, object, uid, decide] {
+    stale_flows_.erase(uid);
+    storage_.Modify({&kind, "", object["metadata"]["name"].str()}, decide, {},
+                    alive_.Wrap([this, &kind, object](const ApiResult<Outcome>& outcome) {
+                      if (!outcome.ok()) DeleteStaleFlowLater(kind, object);
+                    }));
+  }));
 }
 
 }  // namespace kp::apiserver

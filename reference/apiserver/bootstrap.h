@@ -4,6 +4,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -32,11 +33,14 @@ class Bootstrap {
  private:
   void Ensure(const api::Value& object, runtime::Task done);
   void WatchForDeletion(const api::Value& object);
+  void WatchForStaleFlows(const api::Kind& kind);
+  void DeleteStaleFlowLater(const api::Kind& kind, const api::Value& object);
 
   runtime::Env& env_;
   Storage& storage_;
   BootstrapOptions options_;
   Random random_;
+  std::set<std::string> stale_flows_;  // UIDs of those whose deletion is scheduled
   size_t left_ = 0;
   runtime::Task done_;
   Alive alive_;

@@ -24,9 +24,34 @@ Environment MakeEnvironment() {
   return {.variables = {{"device", device}}, .container = "", .bindings = true};
 }
 
+Type Bounded(Type type, uint64_t most_size) {
+  type.most_size = most_size;
+  return type;
+}
+
+// The limits of a ResourceSlice, for estimates of cost.
+Type LargestDevice() {
+  constexpr uint64_t kDomainBytes = 63;
+  constexpr uint64_t kNameBytes = 32;
+  constexpr uint64_t kValueBytes = 64;
+  constexpr uint64_t kEntries = 32;
+  const Type text = Type::Of(Type::Kind::kString);
+  const auto by_domain = [&](const Type& value) {
+    Type names = Bounded(Type::MapOf(Bounded(text, kNameBytes), value), kEntries);
+    names.fields = std::make_shared<const Type::Fields>(Type::Fields{{"*", value}});
+    return Bounded(Type::MapOf(Bounded(text, kDomainBytes), names), kEntries);
+  };
+  return Type::Object("kubernetes.DRADevice",
+                      {{"driver", Bounded(text, kDomainBytes)},
+                       {"allowMultipleAllocations", Bounded(Type::Of(Type::Kind::kBool), 1)},
+                       {"attributes", by_domain(Bounded(Type::Of(Type::Kind::kDyn), kValueBytes))},
+                       {"capacity", by_domain(Bounded(Type::Parse("kubernetes.Quantity"), 1))}});
+}
+
 Result<Program> Compile(std::string_view expression) {
+  static const auto* largest = new Type(LargestDevice());
   static const auto* environment = new Environment(MakeEnvironment());
-  Result<Program> program = Program::Compile(expression, *environment);
+  Result<Program> program = Program::Compile(expression, *environment, {.subject = largest});
   if (!program.ok()) return Status(Code::kInvalidArgument, "compilation failed: " + program.status().message());
   const Type& type = program->type();
   if (type.Is(Type::Kind::kBool) || type.Is(Type::Kind::kDyn)) return program;
@@ -75,7 +100,11 @@ Value ByDomain(const api::Value& all, std::string_view driver, const std::functi
 
 }  // namespace
 
-Status CheckDeviceCondition(std::string_view expression) { return Compile(expression).status(); }
+Status CheckDeviceCondition(std::string_view expression) {
+  const Result<Program> program = Compile(expression);
+  if (!program.ok() || program->most_cost() <= kMostCost) return program.status();
+  return {Code::kFailedPrecondition, "too complex, exceeds cost limit"};
+}
 
 Result<bool> MatchesDevice(std::string_view expression, std::string_view driver, const api::Value& device) {
   const Result<Program>& program = Compiled(expression);

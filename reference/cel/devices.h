@@ -10,6 +10,7 @@
 namespace kp::cel {
 
 // kInvalidArgument, in upstream's words, for an expression that can never be evaluated.
+// kFailedPrecondition if its estimated cost is too high.
 Status CheckDeviceCondition(std::string_view expression);
 
 // Whether a device of the driver meets the condition. kFailedPrecondition where it cannot be evaluated, for example

@@ -50,6 +50,10 @@ TEST(DeviceCondition, IsCheckedBeforeItIsStored) {
   EXPECT_THAT(why("device.size"), HasSubstr("undefined field 'size'"));
   EXPECT_THAT(why("device.driver > 1"), HasSubstr("found no matching overload for '_>_' applied to '(string, int)'"));
   EXPECT_EQ(why("device.driver"), "must evaluate to bool or the unknown type, not string");
+  EXPECT_EQ(why(R"(device.attributes["a"].x.matches("^a+$") && device.driver.contains("b"))"), "");
+  EXPECT_EQ(why(R"(device.attributes.all(a, device.attributes.all(b, device.attributes.all(c, device.attributes.all(d,
+                   a + b != c + d)))))"),
+            "too complex, exceeds cost limit");
 }
 
 }  // namespace

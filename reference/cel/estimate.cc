@@ -91,6 +91,8 @@ class Estimator {
         type = &type->parts.front();
       } else if (type->fields != nullptr && type->fields->contains(step)) {
         type = &type->fields->find(step)->second;
+      } else if (type->fields != nullptr && type->fields->contains("*")) {  // a map whose keys are written as fields
+        type = &type->fields->find("*")->second;
       } else {
         return std::nullopt;
       }

@@ -121,7 +121,7 @@ void Fairness::Admit(const SharedCall& call, runtime::Task then) {
   const std::string level = (*schema)["spec"]["priorityLevelConfiguration"]["name"].str();
   call->flow_schema = (*schema)["metadata"]["uid"].str();
   call->priority_level = level_uids_[level];
-  Guest guest{call, level, SeatsFor(*call), std::move(then)};
+  Guest guest{call, level, SeatsFor(*call), std::move(then), &counts_[{(*schema)["metadata"]["name"].str(), level}]};
   const uint64_t flow = StableHash(DistinguisherOf(*schema, call->user, call->info),
                                    StableHash((*schema)["metadata"]["name"].AsString(), 0));
   const uint64_t number = ++last_;
@@ -130,54 +130,71 @@ void Fairness::Admit(const SharedCall& call, runtime::Task then) {
     case Seats::Turn::kNever: return call->Answer(TooMany());
     case Seats::Turn::kLater: break;
   }
+  ++guest.counts->queued_requests;
+  guest.counts->queued_seats += guest.seats;
   waiting_.emplace(number, std::move(guest));
   env_.After(kPatience, alive_.Wrap([this, number] { GiveUp(number); }));
 }
 
 // Source: https://kubernetes.io/docs/concepts/cluster-administration/flow-control/#metrics
 void Fairness::WriteMetrics(metrics::Page& page) const {
-  const auto add = [&](int Seats::Usage::*amount) {
-    for (const auto& [level, uid] : level_uids_) {
-      page.Add(seats_.UsageOf(level).*amount, metrics::Labels({{"priority_level", level}}));
+  page.Gauge("apiserver_flowcontrol_nominal_limit_seats", "The seats that belong to each priority level.");
+  for (const auto& [level, uid] : level_uids_)
+    page.Add(seats_.NominalOf(level), metrics::Labels({{"priority_level", level}}));
+  const auto add = [&](int64_t Counts::*amount) {
+    for (const auto& [flow, counts] : counts_) {
+      page.Add(counts.*amount, metrics::Labels({{"flow_schema", flow.first}, {"priority_level", flow.second}}));
     }
   };
-  page.Gauge("apiserver_flowcontrol_nominal_limit_seats", "The seats that belong to each priority level.");
-  add(&Seats::Usage::nominal);
-  page.Gauge("apiserver_flowcontrol_current_executing_seats", "The occupied seats of each priority level.");
-  add(&Seats::Usage::executing);
-  page.Gauge("apiserver_flowcontrol_current_inqueue_requests", "The queued requests of each priority level.");
-  add(&Seats::Usage::queued);
+  page.Gauge("apiserver_flowcontrol_current_executing_requests", "Requests that are being served.");
+  add(&Counts::executing_requests);
+  page.Gauge("apiserver_flowcontrol_current_executing_seats", "The seats that these requests occupy.");
+  add(&Counts::executing_seats);
+  page.Gauge("apiserver_flowcontrol_current_inqueue_requests", "Requests that are queued.");
+  add(&Counts::queued_requests);
+  page.Gauge("apiserver_flowcontrol_current_inqueue_seats", "The seats that queued requests wait for.");
+  add(&Counts::queued_seats);
+  page.Counter("apiserver_flowcontrol_dispatched_requests_total", "Requests that have begun to execute.");
+  add(&Counts::dispatched);
+}
+
+Fairness::Guest Fairness::Dequeue(uint64_t number) {
+  Guest guest = std::move(waiting_.extract(number).mapped());
+  --guest.counts->queued_requests;
+  guest.counts->queued_seats -= guest.seats;
+  return guest;
 }
 
 void Fairness::GiveUp(uint64_t number) {
   if (!seats_.Withdraw(number)) return;
-  const auto guest = waiting_.extract(number);
-  guest.mapped().call->Answer(TooMany());
+  Dequeue(number).call->Answer(TooMany());
 }
 
 void Fairness::Start(const Guest& guest) {
+  ++guest.counts->dispatched;
+  ++guest.counts->executing_requests;
+  guest.counts->executing_seats += guest.seats;
   // A watch counts while it begins.
   if (guest.call->info.verb == "watch") {
     guest.then();
-    return Leave(guest.level, guest.seats);
+    return Leave(guest.level, guest.seats, *guest.counts);
   }
-  guest.call->on_answered = alive_.Wrap(
-      [this, level = guest.level, seats = guest.seats, next = std::move(guest.call->on_answered)](int code) {
-        if (next) next(code);
-        Leave(level, seats);
-      });
+  guest.call->on_answered = alive_.Wrap([this, level = guest.level, seats = guest.seats, counts = guest.counts,
+                                         next = std::move(guest.call->on_answered)](int code) {
+    if (next) next(code);
+    Leave(level, seats, *counts);
+  });
   guest.then();
 }
 
-void Fairness::Leave(const std::string& level, int seats) {
+void Fairness::Leave(const std::string& level, int seats, Counts& counts) {
+  --counts.executing_requests;
+  counts.executing_seats -= seats;
   seats_.Return(level, seats);
   if (waiting_.empty()) return;
   // Not from inside the answer to another request.
   env_.Post(alive_.Wrap([this] {
-    while (const uint64_t number = seats_.TakeNext()) {
-      auto guest = waiting_.extract(number);
-      Start(guest.mapped());
-    }
+    while (const uint64_t number = seats_.TakeNext()) Start(Dequeue(number));
   }));
 }
 

@@ -28,11 +28,20 @@ class Fairness {
   void WriteMetrics(metrics::Page& page) const;
 
  private:
+  // The metrics of one schema at one level.
+  struct Counts {
+    int64_t executing_requests = 0;
+    int64_t executing_seats = 0;
+    int64_t queued_requests = 0;
+    int64_t queued_seats = 0;
+    int64_t dispatched = 0;
+  };
   struct Guest {
     SharedCall call;
     std::string level;
     int seats = 1;
     runtime::Task then;
+    Counts* counts = nullptr;
   };
 
   void Learn();
@@ -40,7 +49,8 @@ class Fairness {
   const api::Value* SchemaFor(const Call& call);
   int SeatsFor(const Call& call) const;
   void Start(const Guest& guest);
-  void Leave(const std::string& level, int seats);
+  void Leave(const std::string& level, int seats, Counts& counts);
+  Guest Dequeue(uint64_t number);
   void GiveUp(uint64_t number);
 
   runtime::Env& env_;
@@ -52,6 +62,7 @@ class Fairness {
   TextMap<const api::Value*> matched_;  // the schemas of recent requests, by all that a schema can select
   std::string key_;
   std::map<uint64_t, Guest> waiting_;
+  std::map<std::pair<std::string, std::string>, Counts> counts_;  // by schema and level; never erased
   uint64_t last_ = 0;
   Alive alive_;
 };

@@ -98,4 +98,11 @@ const std::vector<Value>& DefaultFlows() {
   return *flows;
 }
 
+Value DefaultFlow(std::string_view kind, std::string_view name) {
+  for (const Value& object : DefaultFlows()) {
+    if (object["kind"].AsString() == kind && object["metadata"]["name"].AsString() == name) return object;
+  }
+  return {};
+}
+
 }  // namespace kp::apiserver

@@ -84,11 +84,6 @@ Seats::Turn Seats::Ask(const std::string& name, uint64_t flow, int seats, uint64
 
 void Seats::Return(const std::string& level, int seats) { levels_[level].in_use -= seats; }
 
-Seats::Usage Seats::UsageOf(const std::string& name) const {
-  const Level& level = levels_.at(name);
-  return {.nominal = level.own, .executing = level.in_use, .queued = static_cast<int>(level.waiting)};
-}
-
 Seats::Queue* Seats::NextOf(Level& level) {
   Queue* next = nullptr;
   for (Queue& queue : level.queues) {

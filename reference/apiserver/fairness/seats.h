@@ -36,13 +36,8 @@ class Seats {
   // It waits no more; false if it does not wait.
   bool Withdraw(uint64_t number);
 
-  struct Usage {
-    int nominal = 0;  // seats
-    int executing = 0;
-    int queued = 0;  // requests
-  };
   // The level must have been configured.
-  Usage UsageOf(const std::string& name) const;
+  int NominalOf(const std::string& level) const { return levels_.at(level).own; }
 
  private:
   struct Waiting {

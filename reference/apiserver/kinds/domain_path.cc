@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "reference/base/strings.h"
+
 namespace kp::apiserver {
 
 void CheckDomainPath(const Checked& name) {
@@ -23,6 +25,19 @@ void CheckDomainPath(const Checked& name) {
   if (!std::ranges::all_of(path.AsString(), belongs_to_path)) {
     name.Holding(path).Invalid(R"(Invalid path (regex used for validation is '[A-Za-z0-9/\-._~%!$&'()*+,;=:]+'))");
   }
+}
+
+void CheckUserAnnotations(const Checked& annotations) {
+  size_t bytes = 0;
+  for (const api::Member& note : annotations.value().members()) {
+    bytes += note.key.text().size() + note.value.AsString().size();
+    const std::string key = Lower(note.key.text());
+    const api::Value text(key);
+    const Checked place = annotations.Holding(text);
+    place.Invalid(api::CheckQualifiedName(key));
+    if (key.find('/') == std::string::npos) place.Invalid("must be a domain-prefixed key (such as \"acme.io/foo\")");
+  }
+  if (bytes > api::kMaxAnnotationBytes) annotations.TooLong(api::kMaxAnnotationBytes);
 }
 
 }  // namespace kp::apiserver

@@ -7,5 +7,7 @@
 namespace kp::apiserver {
 
 void CheckDomainPath(const Checked& name);
+// Annotations for the signer of a pod's certificate. Each key needs a domain, and the total size is limited.
+void CheckUserAnnotations(const Checked& annotations);
 
 }  // namespace kp::apiserver

@@ -52,6 +52,11 @@ bool IsStrictAddressRule(const FieldCause& cause) {
   return prefix >= 0 && prefix <= most;
 }
 
+// Templates could leave the reference of an image volume open.
+bool IsMissingImageReference(const FieldCause& cause) {
+  return cause.reason == "FieldValueRequired" && cause.field.ends_with(".image.reference");
+}
+
 // A rule that was dropped, or that allowed less.
 struct OlderRule {
   int until;  // the release that no longer had it
@@ -184,6 +189,7 @@ FieldCauses AsOfRelease(const api::Kind& kind, const Value& object, FieldCauses 
     if (kind.release < 34) ForEachField(Checked(object, "", causes), pods, CheckRestartPolicies);
     if (kind.release < 37) ForEachField(Checked(object, "", causes), pods, CheckSeLinuxPolicy);
   }
+  if (kind.release < 37 && kind.gvk.kind != "Pod") std::erase_if(causes, IsMissingImageReference);
   if (kind.release >= 35) return causes;
   // The length of a label was counted in "characters".
   constexpr std::string_view kBytes = " bytes";

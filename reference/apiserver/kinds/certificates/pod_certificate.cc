@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "reference/apiserver/kinds/certificates/signer_name.h"
+#include "reference/apiserver/kinds/domain_path.h"
 #include "reference/apiserver/kinds/hooks.h"
 #include "reference/base/strings.h"
 #include "reference/wire/signing_request.h"
@@ -47,6 +48,7 @@ FieldCauses Validate(const Value& object) {
   const Checked spec(object["spec"], "spec", causes);
   if (!spec["signerName"].empty()) CheckSignerName(spec["signerName"]);
   CheckWho(spec);
+  CheckUserAnnotations(spec["unverifiedUserAnnotations"]);
   CheckSeconds(spec["maxExpirationSeconds"], spec["signerName"].text());
   const Checked request = spec["stubPKCS10Request"];
   const std::string der = Base64Decode(request.text()).value_or("");

@@ -162,8 +162,11 @@ FieldCauses ValidateStatus(const Value& object, const Value&) {
   for (const char* list : {"allocatedResources", "allocatedResourceStatuses"}) {
     for (const api::Member& entry : status[list].members()) {
       const std::string_view name = entry.key.text();
+      const api::NameErrors errors = api::CheckQualifiedName(name);
+      for (const std::string& error : errors)
+        causes.push_back(api::InvalidCause(api::ChildPath("status", list), Value(name), error));
       const bool is_custom = name.find('/') != name.npos && name.find("kubernetes.io/") == name.npos;
-      if (name == "storage" || is_custom) continue;
+      if (name == "storage" || is_custom || !errors.empty()) continue;
       causes.push_back(api::NotSupportedCause(api::ChildPath("status", list), Value(name), {"storage"}));
     }
   }

@@ -1,6 +1,7 @@
 // Source: kubernetes pkg/apis/flowcontrol/validation, ValidateFlowSchemaSpec.
 #include <algorithm>
 
+#include "reference/apiserver/fairness/flow_defaults.h"
 #include "reference/apiserver/fairness/level_condition.h"
 #include "reference/apiserver/kinds/checked.h"
 #include "reference/apiserver/kinds/condition_rules.h"
@@ -122,6 +123,10 @@ FieldCauses Validate(const Value& object) {
     }
     for (const Checked& resource : rule["resourceRules"]) CheckResourceRule(resource);
     for (const Checked& path : rule["nonResourceRules"]) CheckPathRule(path);
+  }
+  const std::string name = object["metadata"]["name"].str();
+  if ((name == "exempt" || name == "catch-all") && spec.value() != DefaultFlow("FlowSchema", name)["spec"]) {
+    spec.InvalidAsWhole("spec of '" + name + "' must equal the fixed value");
   }
   return causes;
 }

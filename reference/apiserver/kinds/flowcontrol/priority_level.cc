@@ -1,6 +1,7 @@
 // Source: kubernetes pkg/apis/flowcontrol/validation, ValidatePriorityLevelConfigurationSpec.
 #include <cmath>
 
+#include "reference/apiserver/fairness/flow_defaults.h"
 #include "reference/apiserver/kinds/checked.h"
 #include "reference/apiserver/kinds/condition_rules.h"
 #include "reference/apiserver/kinds/hooks.h"
@@ -86,6 +87,10 @@ FieldCauses Validate(const Value& object) {
     if (limited.is_set()) CheckLimited(limited);
   } else if (!type.empty()) {
     type.NotSupported({"Exempt", "Limited"});
+  }
+  const std::string_view name = object["metadata"]["name"].AsString();
+  if (name == "catch-all" && spec.value() != DefaultFlow("PriorityLevelConfiguration", name)["spec"]) {
+    spec.InvalidAsWhole("spec of 'catch-all' must equal the fixed value");
   }
   return causes;
 }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "reference/api/cidr.h"
+#include "reference/api/codecs/json.h"
 #include "reference/apiserver/kinds/condition_rules.h"
 #include "reference/apiserver/kinds/core/pod/pod_affinity.h"
 #include "reference/apiserver/kinds/resource/device_rules.h"
@@ -21,6 +23,9 @@ constexpr int64_t kMaxResults = 32;
 constexpr int64_t kMaxSettings = 64;  // of the classes and of the claim
 constexpr int64_t kMaxConditions = 8;
 constexpr int64_t kMaxAddresses = 16;
+constexpr size_t kMaxInterfaceBytes = 256;
+constexpr size_t kMaxHardwareBytes = 128;
+constexpr size_t kMaxDataBytes = 10 * 1024;
 
 void CheckRequestName(const Checked& name, const std::set<std::string>& known) {
   for (std::string_view part : Split(name.text(), '/')) {
@@ -77,16 +82,44 @@ std::string IdOf(const Value& device) {
   return device["shareID"].empty() ? id : id + "/" + device["shareID"].str();
 }
 
+void CheckNetworkData(const Checked& network) {
+  if (network["interfaceName"].text().size() > kMaxInterfaceBytes) network["interfaceName"].TooLong(kMaxInterfaceBytes);
+  if (network["hardwareAddress"].text().size() > kMaxHardwareBytes)
+    network["hardwareAddress"].TooLong(kMaxHardwareBytes);
+  if (!HasAtMost(network["ips"], kMaxAddresses)) return;
+  std::set<std::string_view> seen;
+  for (const Checked& address : network["ips"]) {
+    const std::string_view text = address.text();
+    const std::optional<api::Ip> ip = api::Ip::Parse(text.substr(0, text.find('/')));
+    const std::optional<api::Cidr> range = api::Cidr::Parse(text);
+    if (!ip || !range) {
+      address.Invalid("must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)");
+    } else if (const std::string canonical = ip->ToString() + "/" + std::to_string(range->prefix); text != canonical) {
+      address.Invalid("must be in canonical form (" + Quote(canonical) + ")");
+    }
+    if (!seen.insert(text).second) address.Duplicate();
+  }
+}
+
+void CheckDriverData(const Checked& data) {
+  if (!data.is_set()) return;
+  if (!data.value().is_object()) return data.InvalidAsWhole("must be a valid JSON object");
+  if (api::ToJson(data.value()).size() > kMaxDataBytes) data.TooLong(kMaxDataBytes);
+}
+
 void CheckReports(const Checked& status) {
   std::set<std::string> allocated;
   for (const Value& result : status["allocation"]["devices"]["results"].value().items()) allocated.insert(IdOf(result));
+  std::set<std::string> reported;
   for (const Checked& device : status["devices"]) {
     CheckDevice(device);
     const Value id(IdOf(device.value()));
     if (allocated.count(id.str()) == 0) device.Holding(id).Invalid("must be an allocated device in the claim");
+    if (!reported.insert(id.str()).second) device.Holding(id).Duplicate();
     HasAtMost(device["conditions"], kMaxConditions);
     CheckStandardConditions(device["conditions"]);
-    HasAtMost(device["networkData"]["ips"], kMaxAddresses);
+    CheckDriverData(device["data"]);
+    CheckNetworkData(device["networkData"]);
   }
 }
 

@@ -54,8 +54,13 @@ Value StampTaint(const HookContext& context, const Value& object) {
   const Value& taint = object["spec"]["taint"];
   return taint.is_null() ? object : object.With({"spec", "taint"}, WithTimeAdded(taint, context.now));
 }
-Value StampChanged(const HookContext& context, const Value& object, const Value&) {
-  return StampTaint(context, object);
+
+// Tolerations count from the time at which the effect was added.
+Value StampChanged(const HookContext& context, const Value& object, const Value& old) {
+  const Value& taint = object["spec"]["taint"];
+  const Value& before = old["spec"]["taint"];
+  const bool is_stale = taint["effect"] != before["effect"] && taint["timeAdded"] == before["timeAdded"];
+  return StampTaint(context, is_stale ? object.Without({"spec", "taint", "timeAdded"}) : object);
 }
 
 }  // namespace

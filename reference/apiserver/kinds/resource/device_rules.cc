@@ -20,7 +20,6 @@ constexpr size_t kMaxIdBytes = 32;
 constexpr size_t kMaxExpressionBytes = 10 * 1024;
 constexpr size_t kMaxSettingsBytes = 10 * 1024;
 constexpr int64_t kMaxSelectors = 32;
-constexpr int64_t kMaxTolerations = 16;
 constexpr int64_t kMaxConditions = 4;
 
 void CheckIdentifier(const Checked& place, std::string_view text) {
@@ -89,7 +88,8 @@ void CheckDeviceSelectors(const Checked& selectors) {
     } else if (expression.text().size() > kMaxExpressionBytes) {
       expression.TooLong(kMaxExpressionBytes);
     } else if (const Status known = cel::CheckDeviceCondition(expression.text()); !known.ok()) {
-      expression.Invalid(known.message());
+      const bool is_too_costly = known.code() == Code::kFailedPrecondition;
+      is_too_costly ? expression.Forbidden(known.message()) : expression.Invalid(known.message());
     }
   }
 }
@@ -110,7 +110,6 @@ void CheckDeviceSettings(const Checked& holder) {
 }
 
 void CheckDeviceTolerations(const Checked& tolerations) {
-  if (!HasAtMost(tolerations, kMaxTolerations)) return;
   for (const Checked& toleration : tolerations) {
     const Checked value = toleration["value"];
     const std::string_view type = toleration["operator"].text();

@@ -289,10 +289,10 @@ ApiResult<Value> AdmitCreate(const HookContext& context, const Value& object) {
   return full.With({"status", "qosClass"}, api::QosClassOf(full["spec"]));
 }
 
-// A node set by an update is a binding, with its checks.
+// The first node that an update sets is a binding, with its checks.
 ApiResult<Value> AdmitUpdate(const HookContext& context, const Value& object, const Value& old) {
   const Value& node = object["spec"]["nodeName"];
-  if (node == old["spec"]["nodeName"] || node.empty()) return object;
+  if (!old["spec"]["nodeName"].empty() || node.empty()) return object;
   if (WithField(object["spec"], old["spec"], "nodeName") != old["spec"]) return object;
   const Value binding = api::Obj({{"target", api::Obj({{"kind", "Node"}, {"name", node}})}});
   ApiResult<Value> bound = BindPod(old, binding, context.now);
@@ -314,8 +314,6 @@ void CheckPodOnly(const Checked& spec) {
     spec["nodeName"].Forbidden("cannot be set until all schedulingGates have been cleared");
   }
   for (const Checked& volume : spec["volumes"]) {
-    const Checked image = volume["image"];
-    if (image.is_set() && image["reference"].empty()) image["reference"].Required();
     if (!spec["serviceAccountName"].empty()) continue;
     for (const Checked& source : volume["projected"]["sources"]) {
       if (!source["serviceAccountToken"].is_set()) continue;

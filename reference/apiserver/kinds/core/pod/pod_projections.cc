@@ -5,6 +5,7 @@
 
 #include "reference/apiserver/kinds/core/pod/pod_paths.h"
 #include "reference/apiserver/kinds/core/pod/pod_volumes.h"
+#include "reference/apiserver/kinds/domain_path.h"
 #include "reference/base/strings.h"
 
 namespace kp::apiserver {
@@ -73,13 +74,7 @@ void CheckCertificate(const Checked& certificate, Files& files) {
   constexpr int64_t kHour = 3600;
   constexpr int64_t kDay = 24 * kHour;
   CheckSigner(certificate["signerName"]);
-  for (const api::Member& note : certificate["userAnnotations"].value().members()) {
-    const std::string key = Lower(note.key.text());
-    const Value text(key);
-    const Checked place = certificate["userAnnotations"].Holding(text);
-    place.Invalid(api::CheckQualifiedName(key));
-    if (key.find('/') == std::string::npos) place.Invalid("must be a domain-prefixed key (such as \"acme.io/foo\")");
-  }
+  CheckUserAnnotations(certificate["userAnnotations"]);
   static const std::vector<std::string> kKeys = {"ECDSAP256", "ECDSAP384", "ECDSAP521",
                                                  "ED25519",   "RSA3072",   "RSA4096"};
   const Checked key_type = certificate["keyType"];

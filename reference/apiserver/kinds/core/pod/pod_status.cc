@@ -83,6 +83,45 @@ void CheckClaims(const Checked& statuses, const Value& claims) {
   }
 }
 
+// The names under which the status of `container` may report the health of devices.
+std::set<std::string> DeviceSourcesOf(const Value& container, const Value& extended_claim) {
+  std::set<std::string> names;
+  for (const api::Member& request : container["resources"]["requests"].members()) names.emplace(request.key.text());
+  for (const Value& claim : container["resources"]["claims"].items()) {
+    names.insert("claim:" + claim["name"].str() + (claim["request"].empty() ? "" : "/" + claim["request"].str()));
+  }
+  for (const Value& mapping : extended_claim["requestMappings"].items()) {
+    if (mapping["containerName"] != container["name"]) continue;
+    names.insert("claim:" + extended_claim["resourceClaimName"].str() + "/" + mapping["requestName"].str());
+  }
+  return names;
+}
+
+void CheckHealthOfDevices(const Checked& devices) {
+  constexpr size_t kMaxMessageBytes = 1024;
+  std::set<std::string_view> ids;
+  for (const Checked& device : devices) {
+    const std::string_view health = device["health"].text();
+    if (health != "Healthy" && health != "Unhealthy" && health != "Unknown") {
+      device["health"].NotSupported({"Healthy", "Unhealthy", "Unknown"});
+    }
+    if (device["message"].text().size() > kMaxMessageBytes) device["message"].TooLong(kMaxMessageBytes);
+    if (!ids.insert(device["resourceID"].text()).second) device["resourceID"].Duplicate();
+  }
+}
+
+void CheckDeviceReports(const Checked& statuses, const Value& containers, const Value& extended_claim) {
+  for (const Checked& status : statuses) {
+    for (const Checked& report : status["allocatedResourcesStatus"]) {
+      const Value& container = Named(containers, status["name"].value());
+      if (!container.is_null() && !DeviceSourcesOf(container, extended_claim).contains(report["name"].value().str())) {
+        report["name"].Invalid("must match one of the container's resource requests or claims");
+      }
+      CheckHealthOfDevices(report["resources"]);
+    }
+  }
+}
+
 // One of each family; the first is also said alone.
 void CheckAddresses(const Checked& addresses) {
   constexpr size_t kFamilies = 2;
@@ -118,6 +157,13 @@ FieldCauses CheckPodStatusUpdate(const Value& object, const Value& old) {
   }
   CheckEnds(now["ephemeralContainerStatuses"], before["ephemeralContainerStatuses"], spec, "ephemeralContainers");
   CheckClaims(now["resourceClaimStatuses"], spec["resourceClaims"]);
+  const Value& extended_claim = object["status"]["extendedResourceClaimStatus"];
+  CheckDeviceReports(now["containerStatuses"], spec["containers"], extended_claim);
+  CheckDeviceReports(now["initContainerStatuses"], spec["initContainers"], extended_claim);
+  for (const Checked& status : now["ephemeralContainerStatuses"]) {
+    const Checked reports = status["allocatedResourcesStatus"];
+    if (!reports.empty()) reports.Forbidden("ephemeral containers have no devices");
+  }
   CheckAddresses(now["podIPs"]);
   if (now["podIP"].empty() && !now["podIPs"].empty()) {
     now["podIPs"].Invalid("podIP and podIPs must either both be set or both be unset");

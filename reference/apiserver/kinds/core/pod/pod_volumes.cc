@@ -134,6 +134,8 @@ void CheckVolumes(const Checked& volumes, std::string_view pod) {
       found = true;
     }
     if (!found) volume.Required("must specify a volume type");
+    if (const Checked image = volume["image"]; image.is_set() && image["reference"].empty())
+      image["reference"].Required();
     const Checked claim = volume["persistentVolumeClaim"]["claimName"];
     if (!pod.empty() && claim.is_set() && IsMadeFor(claim.value(), volumes, pod)) {
       claim.Invalid("must not reference a PVC that gets created for an ephemeral volume");
