@@ -253,6 +253,7 @@ TEST(Rest, RefusesWhatMakesNoSense) {
       {"GET", "/api/v1/namespaces/default/nodes", "", "", 404},
       {"GET", "/api/v1/namespaces/default/pods/a/log/x", "", "", 404},
       {"GET", "/nowhere", "", "", 404},
+      {"POST", "/nowhere", "", "", 404},
       {"POST", "/version", "", "", 405},
   };
   TestServer t;

@@ -2,6 +2,7 @@
 #include "reference/apiserver/server.h"
 
 #include "reference/api/codecs/json.h"
+#include "reference/api/codecs/protobuf_codec.h"
 #include "reference/api/custom_schema.h"
 #include "reference/apiserver/addresses/ip_range.h"
 #include "reference/apiserver/addresses/service_addresses.h"
@@ -47,6 +48,19 @@ namespace {
 // Their objects have no form in protobuf here.
 bool IsInProtobuf(const api::Kind& kind) {
   return api::CustomSchemaOf(kind) == nullptr && kind.gvk.group != "apiextensions.k8s.io";
+}
+
+bool AcceptsOnlyProtobuf(const Call& call) {
+  return std::ranges::all_of(ParseAccept(call.request.headers.Get("accept")),
+                             [](const MediaRange& range) { return range.type == api::kProtobufMediaType; });
+}
+
+// Whether `path` is in one of the trees that the server has, all of which are read-only.
+bool IsInOwnTree(std::string_view path) {
+  constexpr std::string_view kRoots[] = {"",        ".well-known", "api",    "apis",   "healthz", "livez",
+                                         "metrics", "openapi",     "openid", "readyz", "version"};
+  ConsumePrefix(path, "/");
+  return std::ranges::count(kRoots, path.substr(0, path.find('/'))) > 0;
 }
 
 // As upstream's.
@@ -249,14 +263,19 @@ void ServerImpl::Route(const SharedCall& call) {
   }
   call->form = *form;
   const bool is_object = form->shape == Shape::kObject;
-  if (is_object && form->syntax == Syntax::kProtobuf && !IsInProtobuf(*call->kind)) call->form.syntax = Syntax::kJson;
+  if (is_object && form->syntax == Syntax::kProtobuf && !IsInProtobuf(*call->kind)) {
+    call->form.syntax = Syntax::kJson;
+    if (api::CustomSchemaOf(*call->kind) != nullptr && AcceptsOnlyProtobuf(*call)) {
+      return call->Answer(ApiStatus::NotAcceptable(std::vector<std::string>{"application/json", "application/yaml"}));
+    }
+  }
   if (call->request.HasQuery("includeObject")) call->form.include = call->request.Query("includeObject");
   if (MetricsApi::Knows(info)) return metrics_api_.Serve(call);
   ServeResource(*backend_, call);
 }
 
 void ServerImpl::ServePath(const SharedCall& call) {
-  if (call->info.verb != "get" && call->info.verb != "head") {
+  if (call->info.verb != "get" && call->info.verb != "head" && IsInOwnTree(call->info.path)) {
     return call->Answer(ApiStatus::MethodNotAllowed());
   }
   if (documented_ != custom_kinds_.generation()) {
@@ -271,6 +290,7 @@ void ServerImpl::ServePath(const SharedCall& call) {
     metrics::Page page;
     metrics_.Write(page, storage_);
     fairness_.WriteMetrics(page);
+    webhooks_.WriteMetrics(page);
     WriteGateMetrics(page, options_.admission.feature_gates);
     // A server that does not listen is a part of some other program.
     if (http_ != nullptr) metrics::AddProcess(page, env_.disk());

@@ -23,8 +23,7 @@ TEST(Server, AnswersNothingButProbesWhileItStarts) {
   const auto early = get("/version");
   EXPECT_EQ(early->status, 503);
   EXPECT_EQ(early->headers.Get("retry-after"), "1");
-  EXPECT_EQ(get("/healthz/ping")->status, 200);
-  EXPECT_EQ(get("/livez/ping")->status, 200);
+  EXPECT_EQ(get("/livez/ping")->status, 403) << "a single check needs a role";
   EXPECT_EQ(get("/readyz")->status, 500);
   EXPECT_FALSE(server->ready());
   int ready = 0;

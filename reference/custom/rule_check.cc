@@ -129,6 +129,11 @@ class RuleRun {
       if (!Pay(cost)) {
         return std::string("messageExpression evaluation failed due to running out of cost budget, ") + kNoFurtherRules;
       }
+      if (made.is_error() && made.text() == kTooCostly) {
+        ended_ = true;
+        return std::string(kNoFurtherRules) + " due to call cost exceeds limit for messageExpression: " +
+               Quote(rule.source["messageExpression"].AsString());
+      }
       const std::string_view text = made.Is(cel::Value::Kind::kString) ? Trim(made.text()) : "";
       if (!text.empty() && text.size() <= kLongestMessage && text.find('\n') == std::string_view::npos) {
         return std::string(text);

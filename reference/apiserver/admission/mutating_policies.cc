@@ -92,6 +92,15 @@ Result<Value> WithMutations(const PolicyProgram& program, PolicyRun& run, const 
   return changed;
 }
 
+// The options of a connection cannot be changed here, but an expression that fails still denies it.
+Result<Value> EvaluateOnly(const PolicyProgram& program, PolicyRun& run, const Value& options) {
+  for (const PolicyMutation& mutation : program.mutations) {
+    const cel::Value made = run.ValueOf(mutation.program);
+    if (made.is_error()) return Status(Code::kInvalidArgument, FailedExpression(Trim(mutation.text), made));
+  }
+  return options;
+}
+
 ApiStatus DeniedBy(const AdmissionRequest& request, const Value& binding, const std::string& why) {
   const std::string message = "policy '" + binding["spec"]["policyName"].str() + "' with binding '" +
                               binding["metadata"]["name"].str() + "' denied request: " + why;
@@ -135,7 +144,8 @@ ApiResult<Value> MutatingPolicies::RunSome(const AdmissionRequest& request, cons
       Result<Value> changed = now.object;
       if (errors.empty()) {
         run.SetVariables();
-        changed = WithMutations(program, run, request.kind, now.object);
+        changed = request.operation == "CONNECT" ? EvaluateOnly(program, run, now.object)
+                                                 : WithMutations(program, run, request.kind, now.object);
       }
       if (!errors.empty() || !changed.ok()) {
         if (!fails_closed) continue;

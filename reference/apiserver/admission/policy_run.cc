@@ -22,12 +22,13 @@ constexpr uint64_t kBudget = 10'000'000;
 struct ParameterSource {
   const WatchCache* cache;
   bool namespaced;
+  std::string resource;
 };
 
 std::optional<ParameterSource> SourceOf(const api::GroupVersionKind& gvk, const Storage& storage) {
   if (const api::Kind* kind = api::BuiltinRegistry().FindKind(gvk)) {
     if (!kind->served || kind->storage.empty()) return std::nullopt;
-    return ParameterSource{&storage.Cache(*kind), kind->namespaced};
+    return ParameterSource{&storage.Cache(*kind), kind->namespaced, kind->plural};
   }
   static const api::Kind& definitions = api::BuiltinKind("apiextensions.k8s.io", "v1", "CustomResourceDefinition");
   for (const auto& [name, entry] : storage.Cache(definitions).objects()) {
@@ -39,12 +40,17 @@ std::optional<ParameterSource> SourceOf(const api::GroupVersionKind& gvk, const 
     });
     const auto cache = storage.caches().find(gvk.group + "/" + names["plural"].str());
     if (!is_served || cache == storage.caches().end() || !cache->second->ready()) break;
-    return ParameterSource{cache->second.get(), spec["scope"].AsString() == "Namespaced"};
+    return ParameterSource{cache->second.get(), spec["scope"].AsString() == "Namespaced", names["plural"].str()};
   }
   return std::nullopt;
 }
 
 }  // namespace
+
+std::string ResourceOfParameters(const api::GroupVersionKind& gvk, const Storage& storage) {
+  const std::optional<ParameterSource> source = SourceOf(gvk, storage);
+  return source ? source->resource : "";
+}
 
 const PolicyProgram& ProgramOf(const Value& policy) {
   constexpr size_t kMost = 256;
@@ -134,7 +140,7 @@ void PolicyRun::SetObject(cel::Value object) {
 }
 
 cel::Value PolicyRun::ValueOf(const cel::Program& program) {
-  const auto [value, cost] = program.Evaluate(variables_, left_);
+  const auto [value, cost] = program.Evaluate(variables_, std::min(left_, kMostCostOfExpression));
   left_ -= std::min(cost, left_);
   return value;
 }

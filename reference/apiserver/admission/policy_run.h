@@ -13,6 +13,12 @@
 
 namespace kp::apiserver {
 
+// The limit for one expression. Source: PerCallLimit in k8s.io/apiserver/pkg/apis/cel.
+inline constexpr uint64_t kMostCostOfExpression = 1'000'000;
+
+// The resource of a built-in or custom kind, such as "configmaps"; "" if the kind is not served.
+std::string ResourceOfParameters(const api::GroupVersionKind& gvk, const Storage& storage);
+
 // Compiled once for each version of a policy.
 const PolicyProgram& ProgramOf(const api::Value& policy);
 

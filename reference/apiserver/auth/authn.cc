@@ -341,7 +341,7 @@ void Authenticator::CheckLastingToken(const std::string& token, const Value& cla
   const ObjectKey account_key{&api::BuiltinKind("", "v1", "ServiceAccount"), ns, name};
   const auto holds_token = [held = Value(Base64Encode(token))](const Value& object) {
     const api::AccountToken secret(object);
-    return !secret.IsBeingDeleted() && object["data"]["token"] == held && !secret.IsInvalid();
+    return !secret.IsBeingDeleted() && object["data"]["token"] == held;
   };
   const auto is_account = [uid](const Value& object) {
     const api::MetadataView account(object);
@@ -350,6 +350,10 @@ void Authenticator::CheckLastingToken(const std::string& token, const Value& cla
   Find(secret_key, holds_token, [this, secret_key, account_key, is_account, verdict, done](const Value& secret) {
     if (secret.is_null()) return done(ApiStatus::Unauthorized("the Secret of the token is gone or has another one"));
     const std::string secret_uid(api::MetadataView(secret).Uid());
+    if (api::AccountToken(secret).IsInvalid()) {
+      NoteUse(secret_key, secret_uid);
+      return done(ApiStatus::Unauthorized("the token has been marked as invalid"));
+    }
     Find(account_key, is_account, [this, secret_key, secret_uid, verdict, done](const Value& account) {
       if (account.is_null()) return done(ApiStatus::Unauthorized("the service account of the token is gone"));
       NoteUse(secret_key, secret_uid);

@@ -75,7 +75,7 @@ ApiStatus Authorizer::Check(const Call& call) const {
   // Probes must not depend on the policy that the server is still reading.
   const std::string& path = call.info.path;
   if (!call.info.is_resource && call.info.verb == "get" &&
-      (path.starts_with("/healthz") || path.starts_with("/livez") || path.starts_with("/readyz"))) {
+      (path == "/healthz" || path == "/livez" || path == "/readyz")) {
     if (call.audit != nullptr) call.audit->SetDecision(true, "");
     return {};
   }

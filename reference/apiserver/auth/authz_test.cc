@@ -63,10 +63,11 @@ TEST(Authorization, ProbesNeedNone) {
   options.authorization.modes = {"AlwaysDeny"};
   TestServer t(options);
   t.peer = {};
-  for (const char* path : {"/healthz", "/livez", "/readyz/ping"}) {
+  for (const char* path : {"/healthz", "/livez", "/readyz"}) {
     EXPECT_EQ(t.Do("GET", path)->status, 200) << path;
     EXPECT_EQ(t.Do("POST", path)->status, 403) << path;
   }
+  EXPECT_EQ(t.Do("GET", "/readyz/ping")->status, 403);
   const auto refused = t.Do("GET", "/version");
   EXPECT_EQ(refused->status, 403);
   EXPECT_EQ(refused->Json()["message"], api::Value(R"(forbidden: User "system:anonymous" cannot get path "/version")"));

@@ -4,6 +4,7 @@
 #include <initializer_list>
 #include <string_view>
 
+#include "reference/api/selectors/selector.h"
 #include "reference/apiserver/auth/bootstrap_roles.h"
 #include "reference/base/strings.h"
 
@@ -81,13 +82,10 @@ Verdict ForNode(const std::string& node, const Attributes& asked) {
 }
 
 // A term of the selector keeps the list to what is of the node.
-bool SelectsNode(std::string_view field_selector, const std::string& node, std::string_view field = "spec.nodeName") {
-  return std::ranges::any_of(Split(field_selector, ','), [&](std::string_view term) {
-    term = Trim(term);
-    if (!ConsumePrefix(term, field) || !ConsumePrefix(term, "=")) return false;
-    ConsumePrefix(term, "=");
-    return term == node;
-  });
+bool SelectsNode(std::string_view field_selector, const std::string& node) {
+  const Result<api::FieldSelector> selector = api::FieldSelector::Parse(field_selector);
+  return selector.ok() &&
+         std::ranges::count(selector->requirements(), api::FieldRequirement{"spec.nodeName", false, node}) > 0;
 }
 
 Verdict ForPod(const NodeGraph& graph, const std::string& node, const Attributes& asked) {
@@ -112,7 +110,9 @@ Verdict ForCertificate(const std::string& node, const Attributes& asked) {
 }
 
 // Drivers of devices have accounts of their own. The kubelet drops what is left of those that are gone.
-Verdict ForSlice(const std::string& node, const Attributes& asked) {
+Verdict ForSlice(const NodeGraph& graph, const std::string& node, const Attributes& asked) {
+  if (IsOneOf(asked.verb, {"get", "update", "patch", "delete"}) && asked.subresource.empty())
+    return IfUsed(graph, node, asked);
   const bool is_of_many = IsOneOf(asked.verb, {"list", "watch", "deletecollection"}) && asked.subresource.empty();
   if (is_of_many && SelectsNode(asked.field_selector, node)) return Allow();
   return Deny("can only list/watch/deletecollection resourceslices with nodeName field selector");
@@ -139,7 +139,7 @@ Verdict AuthorizeNode(const NodeGraph& graph, const Attributes& asked) {
     if (resource == "nodes") return ForNode(*node, asked);
     if (resource == "pods") return ForPod(graph, *node, asked);
     if (resource == "resourceclaims.resource.k8s.io") return GetOne(graph, *node, asked);
-    if (resource == "resourceslices.resource.k8s.io") return ForSlice(*node, asked);
+    if (resource == "resourceslices.resource.k8s.io") return ForSlice(graph, *node, asked);
     if (resource == "podcertificaterequests.certificates.k8s.io") return ForCertificate(*node, asked);
     if (resource == "csinodes.storage.k8s.io") return ForOwn(*node, asked, "CSINode");
     if (resource == "leases.coordination.k8s.io") {

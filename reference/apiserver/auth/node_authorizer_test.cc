@@ -223,6 +223,10 @@ TEST(NodeAuthorizer, ANodeReadsTheClaimsOfItsPodsForDevices) {
   EXPECT_FALSE(may("update resourceclaims.resource.k8s.io default/own"));
   EXPECT_TRUE(may("deletecollection resourceslices.resource.k8s.io /", "spec.nodeName=n"));
   EXPECT_FALSE(may("deletecollection resourceslices.resource.k8s.io /"));
+  graph.PutSlice(Obj({{"metadata", Obj({{"name", "own"}})}, {"spec", Obj({{"nodeName", "n"}})}}));
+  graph.PutSlice(Obj({{"metadata", Obj({{"name", "other"}})}, {"spec", Obj({{"nodeName", "m"}})}}));
+  EXPECT_TRUE(may("get resourceslices.resource.k8s.io /own"));
+  EXPECT_FALSE(may("get resourceslices.resource.k8s.io /other"));
 }
 
 TEST(NodeAuthorizer, OthersAreNoNodes) {

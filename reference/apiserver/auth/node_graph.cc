@@ -94,6 +94,12 @@ void NodeGraph::ForgetVolume(std::string_view name) {
   volumes_.erase(volume);
 }
 
+void NodeGraph::PutSlice(const Value& slice) {
+  slice_nodes_[slice["metadata"]["name"].str()] = slice["spec"]["nodeName"].str();
+}
+
+void NodeGraph::RemoveSlice(const Value& slice) { slice_nodes_.erase(slice["metadata"]["name"].str()); }
+
 void NodeGraph::ClearPods() {
   pods_.clear();
   uses_.clear();
@@ -114,6 +120,10 @@ bool NodeGraph::Uses(const std::string& node, std::string_view resource, std::st
   if (resource == "persistentvolumes") {
     const auto volume = volumes_.find(name);
     return volume != volumes_.end() && !volume->second.claim.empty() && Has(node, volume->second.claim);
+  }
+  if (resource == "resourceslices") {
+    const auto slice = slice_nodes_.find(name);
+    return slice != slice_nodes_.end() && slice->second == node;
   }
   const std::string path = std::string(ns) + "/" + std::string(name);
   if (resource == "pods") {

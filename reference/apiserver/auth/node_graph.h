@@ -19,11 +19,14 @@ class NodeGraph {
   void RemovePod(const api::Value& pod);
   void PutVolume(const api::Value& volume);
   void RemoveVolume(const api::Value& volume);
+  void PutSlice(const api::Value& slice);
+  void RemoveSlice(const api::Value& slice);
   void ClearPods();
   void ClearVolumes();
+  void ClearSlices() { slice_nodes_.clear(); }
 
-  // `resource` is pods, secrets, configmaps, persistentvolumeclaims, resourceclaims, serviceaccounts or
-  // persistentvolumes.
+  // `resource` is pods, secrets, configmaps, persistentvolumeclaims, resourceclaims, serviceaccounts,
+  // persistentvolumes or resourceslices.
   bool Uses(const std::string& node, std::string_view resource, std::string_view ns, std::string_view name) const;
   // Its data lies on that node, whether a pod uses it or not.
   bool Keeps(const std::string& node, std::string_view volume) const;
@@ -52,6 +55,7 @@ class NodeGraph {
   TextMap<Counts> uses_;                                // by node: pods by "secrets/namespace/name"
   std::map<std::string, Volume, std::less<>> volumes_;  // by name
   std::map<std::string, std::set<std::string>, std::less<>> volumes_with_secret_;
+  std::map<std::string, std::string, std::less<>> slice_nodes_;  // by the name of the ResourceSlice
 };
 
 }  // namespace kp::apiserver

@@ -38,6 +38,7 @@ PolicyCache::PolicyCache(Storage& storage) : storage_(storage) {
   }
   FollowPods();
   FollowVolumes();
+  FollowSlices();
 }
 
 void PolicyCache::FollowPods() {
@@ -64,6 +65,20 @@ void PolicyCache::FollowVolumes() {
       nodes_.RemoveVolume(event->object);
     } else {
       nodes_.PutVolume(event->object);
+    }
+  });
+}
+
+void PolicyCache::FollowSlices() {
+  WatchCache& cache = storage_.Cache(api::BuiltinKind("resource.k8s.io", "v1", "ResourceSlice"));
+  cache.AddObserver([this, &cache](const CacheEvent* event) {
+    if (!event) {
+      nodes_.ClearSlices();
+      for (const auto& [key, entry] : cache.objects()) nodes_.PutSlice(entry.object);
+    } else if (event->type == ChangeType::kDeleted) {
+      nodes_.RemoveSlice(event->object);
+    } else {
+      nodes_.PutSlice(event->object);
     }
   });
 }

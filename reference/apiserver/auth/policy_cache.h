@@ -22,6 +22,7 @@ class PolicyCache {
  private:
   void FollowPods();
   void FollowVolumes();
+  void FollowSlices();
 
   Storage& storage_;
   RbacPolicy policy_;

@@ -212,17 +212,26 @@ Verdict RbacPolicy::Authorize(const Attributes& attributes) const {
   std::string_view ns;
   // Paths are granted cluster-wide only.
   if (attributes.is_resource) ns = attributes.ns;
-  std::set<std::string> missing;  // roles
+  bool lacks_role = false;
   for (const auto& [binding, subject, rules] : GrantsOf(attributes.user, ns)) {
     if (rules == nullptr) {
-      missing.insert(Lower(binding->role.kind) + ".rbac.authorization.k8s.io " + Quote(binding->role.name) +
-                     " not found");
+      lacks_role = true;
     } else if (std::ranges::any_of(*rules, [&](const PolicyRule& rule) { return rule.Allows(attributes); })) {
       return {.allowed = true, .reason = subject->reason};
     }
   }
+  return {.reason = lacks_role ? "RBAC: " + MissingRolesOf(attributes.user, ns) : ""};
+}
+
+std::string RbacPolicy::MissingRolesOf(const User& user, std::string_view ns) const {
+  std::set<std::string> missing;
+  for (const Grant& grant : GrantsOf(user, ns)) {
+    const RoleReference& role = grant.binding->role;
+    if (grant.rules == nullptr)
+      missing.insert(Lower(role.kind) + ".rbac.authorization.k8s.io " + Quote(role.name) + " not found");
+  }
   const std::string all = Join({missing.begin(), missing.end()}, ", ");
-  return {.reason = missing.empty() ? "" : "RBAC: " + (missing.size() == 1 ? all : "[" + all + "]")};
+  return missing.size() <= 1 ? all : "[" + all + "]";
 }
 
 PolicyRules RbacPolicy::RulesOf(const User& user, std::string_view ns) const {

@@ -80,6 +80,8 @@ class RbacPolicy {
   Verdict Authorize(const Attributes& attributes) const;
   // All rules that hold for `user` in `ns` ("": cluster-wide ones only).
   PolicyRules RulesOf(const User& user, std::string_view ns) const;
+  // An error that names the missing roles to which `user` is bound in `ns`; "" if there are none.
+  std::string MissingRolesOf(const User& user, std::string_view ns) const;
   // The first rule of `wanted` that `user` does not hold himself, for the check against escalation;
   // nothing when he holds them all.
   std::vector<PolicyRule> Missing(const User& user, std::string_view ns, const PolicyRules& wanted) const;

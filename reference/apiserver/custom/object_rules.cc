@@ -23,7 +23,7 @@ namespace {
 void Append(FieldCauses& causes, const FieldCauses& more) { causes.insert(causes.end(), more.begin(), more.end()); }
 
 void CheckReplicas(const Value& object, const std::string& path, FieldCauses& causes) {
-  const Value replicas = path.empty() ? Value() : api::AtDottedPath(object, path);
+  const Value& replicas = AtScalePath(object, path);
   if (replicas.is_null()) return;
   constexpr int64_t kMost = std::numeric_limits<int32_t>::max();
   if (!replicas.is_int()) {
@@ -33,6 +33,12 @@ void CheckReplicas(const Value& object, const std::string& path, FieldCauses& ca
   } else if (replicas.AsInt() > kMost) {
     causes.push_back(api::InvalidCause(path, replicas, "should be less than or equal to " + std::to_string(kMost)));
   }
+}
+
+void CheckScaleSelector(const Value& object, const std::string& path, FieldCauses& causes) {
+  const Value& selector = AtScalePath(object, path);
+  if (selector.is_null() || selector.is_string()) return;
+  causes.push_back(api::InvalidCause(path, "", path + " accessor error: the value is not of the type string"));
 }
 
 void CheckTypeOfEmbedded(const Value& object, const std::string& path, FieldCauses& causes) {
@@ -116,6 +122,9 @@ custom::BrokenRules CheckCustomObject(const CustomWrite& write, FieldCauses caus
     Append(causes, custom::CheckValue(*status, object["status"], old["status"], "status"));
   }
   CheckReplicas(object, message.scale.status_replicas, causes);
+  // A stored object may be older than this rule.
+  if (AtScalePath(object, message.scale.selector) != AtScalePath(old, message.scale.selector))
+    CheckScaleSelector(object, message.scale.selector, causes);
   if (!of_status && root.has_embedded) CheckEmbedded(root, object, "", causes);
   const FieldCauses duplicates = custom::FindDuplicates(root, object, "");
   if (!duplicates.empty() && custom::FindDuplicates(root, old, "").empty()) Append(causes, duplicates);
@@ -128,6 +137,15 @@ custom::BrokenRules CheckCustomObject(const CustomWrite& write, FieldCauses caus
   custom::BrokenRules broken = custom::CheckRules(root, object, old, "", release);
   broken.causes.insert(broken.causes.begin(), causes.begin(), causes.end());
   return broken;
+}
+
+const Value& AtScalePath(const Value& object, std::string_view path) {
+  static const Value kNone;
+  ConsumePrefix(path, ".");
+  if (path.empty()) return kNone;
+  const Value* at = &object;
+  for (const std::string_view name : Split(path, '.')) at = &(*at)[name];
+  return *at;
 }
 
 KindHooks CustomObjectHooks() {

@@ -22,6 +22,9 @@ struct CustomWrite {
 custom::BrokenRules CheckCustomObject(const CustomWrite& write, api::FieldCauses causes);
 
 // The same for all custom kinds.
+// The value at a path of the scale subresource, such as ".spec.replicas". Brackets are a part of a field's name.
+const api::Value& AtScalePath(const api::Value& object, std::string_view path);
+
 KindHooks CustomObjectHooks();
 
 }  // namespace kp::apiserver

@@ -1,9 +1,12 @@
 // authorization.k8s.io: may somebody do that, and what may I do. Both are answered and not stored.
 #include <algorithm>
 
+#include "reference/api/selectors/selector.h"
 #include "reference/apiserver/auth/authz.h"
+#include "reference/apiserver/auth/node_authorizer.h"
 #include "reference/apiserver/endpoints/endpoint.h"
 #include "reference/apiserver/rest/body.h"
+#include "reference/base/strings.h"
 
 namespace kp::apiserver {
 
@@ -19,6 +22,56 @@ User UserOf(const Value& spec) {
   return user;
 }
 
+// The selector of a review as a query would have it. A part that cannot be used is left out, which widens the request.
+struct ReviewedSelector {
+  std::string query;
+  size_t used = 0;
+  bool has_error = false;
+};
+
+ReviewedSelector FieldsOfReview(const Value& selector) {
+  if (const Value& raw = selector["rawSelector"]; !raw.empty()) {
+    const bool is_valid = api::FieldSelector::Parse(raw.AsString()).ok();
+    return {.query = is_valid ? raw.str() : "", .has_error = !is_valid};
+  }
+  const auto escaped = [](const Value& text) {
+    std::string out;
+    for (const char c : text.AsString()) out.append(c == ',' || c == '=' || c == '\\' ? "\\" : "").push_back(c);
+    return out;
+  };
+  std::vector<std::string> terms;
+  for (const Value& requirement : selector["requirements"].items()) {
+    const std::string_view op = requirement["operator"].AsString();
+    if (requirement["values"].size() != 1 || (op != "In" && op != "NotIn")) continue;
+    terms.push_back(escaped(requirement["key"]) + (op == "In" ? "=" : "!=") + escaped(requirement["values"][0]));
+  }
+  return {.query = Join(terms, ","), .used = terms.size(), .has_error = terms.size() < selector["requirements"].size()};
+}
+
+// No authorizer here looks at labels, so the query stays empty.
+ReviewedSelector LabelsOfReview(const Value& selector) {
+  ReviewedSelector labels{.query = "", .has_error = !api::Selector::Parse(selector["rawSelector"].AsString()).ok()};
+  for (const Value& requirement : selector["requirements"].items()) {
+    const bool is_valid =
+        api::Selector::FromLabelSelector(api::Obj({{"matchExpressions", api::Arr({requirement})}})).ok();
+    labels.used += is_valid ? 1 : 0;
+    labels.has_error = labels.has_error || !is_valid;
+  }
+  return labels;
+}
+
+std::string SelectorErrorsOf(const Value& resource) {
+  std::vector<std::string> errors;
+  const auto add = [&errors](const std::string& field, const ReviewedSelector& selector) {
+    if (!selector.has_error) return;
+    errors.push_back("spec.resourceAttributes." + field + (selector.used > 0 ? " partially" : "") +
+                     " ignored due to parse error");
+  };
+  add("fieldSelector", FieldsOfReview(resource["fieldSelector"]));
+  add("labelSelector", LabelsOfReview(resource["labelSelector"]));
+  return Join(errors, "; ");
+}
+
 Attributes Asked(const User& user, const Value& spec) {
   const Value& resource = spec["resourceAttributes"];
   const Value& path = spec["nonResourceAttributes"];
@@ -32,7 +85,8 @@ Attributes Asked(const User& user, const Value& spec) {
           .resource = resource["resource"].str(),
           .subresource = resource["subresource"].str(),
           .ns = resource["namespace"].str(),
-          .name = resource["name"].str()};
+          .name = resource["name"].str(),
+          .field_selector = FieldsOfReview(resource["fieldSelector"]).query};
 }
 
 // Unknown operators are allowed, because later releases may add some.
@@ -112,6 +166,8 @@ void ReviewAccess(Backend& backend, const SharedCall& call) {
   if (!verdict.allowed && backend.authorizer.WaitForWebhooks(again)) return;
   Value status = api::Obj({{"allowed", verdict.allowed}});
   if (!verdict.reason.empty()) status = status.With("reason", verdict.reason);
+  if (const std::string errors = SelectorErrorsOf(spec["resourceAttributes"]); !errors.empty())
+    status = status.With("evaluationError", errors);
   call->AnswerObject(201, *call->kind, review->With("status", status), backend.env.Wall());
 }
 
@@ -124,7 +180,15 @@ void ReviewRules(Backend& backend, const SharedCall& call) {
   const PolicyRules everything = {{.verbs = {"*"}, .groups = {"*"}, .resources = {"*"}},
                                   {.verbs = {"*"}, .paths = {"*"}}};
   const bool all = call->user.InGroup(kMastersGroup) || !backend.authorizer.Uses("RBAC");
-  const Value status = RulesStatus(all ? everything : backend.policy.RulesOf(call->user, ns.AsString()));
+  Value status = RulesStatus(all ? everything : backend.policy.RulesOf(call->user, ns.AsString()));
+  std::vector<std::string> errors;
+  if (backend.authorizer.Uses("Node") && NodeOf(call->user)) {
+    status = status.With("incomplete", true);
+    errors.emplace_back("node authorizer does not support user rule resolution");
+  }
+  const std::string missing = all ? "" : backend.policy.MissingRolesOf(call->user, ns.AsString());
+  if (!missing.empty()) errors.push_back(missing);
+  if (!errors.empty()) status = status.With("evaluationError", Join(errors, ", "));
   call->AnswerObject(201, *call->kind, review->With("status", status), backend.env.Wall());
 }
 

@@ -3,6 +3,7 @@
 #include "reference/api/selectors/selector.h"
 #include "reference/apiserver/apply/field_managers.h"
 #include "reference/apiserver/apply/scale_managers.h"
+#include "reference/apiserver/custom/object_rules.h"
 #include "reference/apiserver/endpoints/endpoint.h"
 #include "reference/apiserver/rest/body.h"
 #include "reference/apiserver/rest/configuration.h"
@@ -35,7 +36,6 @@ Places PlacesOf(const api::Kind& kind) {
   return {bare(custom->scale.replicas), bare(custom->scale.status_replicas), bare(custom->scale.selector)};
 }
 
-// `path` has dots and no brackets.
 Value WithNumber(const Value& object, std::string_view path, int64_t number) {
   const size_t dot = path.find('.');
   const std::string_view name = path.substr(0, dot);
@@ -45,7 +45,7 @@ Value WithNumber(const Value& object, std::string_view path, int64_t number) {
 
 std::optional<std::string> SelectorOf(const api::Kind& kind, const Places& places, const Value& object) {
   if (api::CustomMessageOf(kind) != nullptr) {
-    return places.selector.empty() ? std::nullopt : std::optional(api::AtDottedPath(object, places.selector).str());
+    return places.selector.empty() ? std::nullopt : std::optional(AtScalePath(object, places.selector).str());
   }
   const Value& labels = object["spec"]["selector"];
   const Result<api::Selector> selector = kind.gvk.kind == "ReplicationController"
@@ -62,10 +62,10 @@ Value ScaleOf(const api::Kind& kind, const Value& object) {
   }
   const Value managers = ManagersOfScale(kind, object["metadata"]["managedFields"]);
   if (!managers.is_null()) meta = meta.With("managedFields", managers);
-  Value status = api::Obj({{"replicas", api::AtDottedPath(object, places.status_replicas).AsInt()}});
+  Value status = api::Obj({{"replicas", AtScalePath(object, places.status_replicas).AsInt()}});
   if (const auto selector = SelectorOf(kind, places, object); selector && !selector->empty())
     status = status.With("selector", *selector);
-  const int64_t replicas = api::AtDottedPath(object, places.replicas).AsInt();
+  const int64_t replicas = AtScalePath(object, places.replicas).AsInt();
   return api::Obj({{"apiVersion", "autoscaling/v1"},
                    {"kind", "Scale"},
                    {"metadata", meta},
@@ -130,7 +130,7 @@ void AnswerScale(Backend& backend, const SharedCall& call) {
   const auto answer = [&backend, call](const ApiResult<Value>& object) {
     if (!object.ok()) return call->Answer(object.error());
     const api::CustomMessage* custom = api::CustomMessageOf(*call->kind);
-    if (custom != nullptr && api::AtDottedPath(*object, custom->scale.replicas).is_null()) {
+    if (custom != nullptr && AtScalePath(*object, custom->scale.replicas).is_null()) {
       return call->Answer(
           ApiStatus::InternalError("the spec replicas field \"" + custom->scale.replicas + "\" does not exist"));
     }

@@ -51,6 +51,28 @@ ApiStatus NoEndpoints(const ProxyName& wanted) {
   return ApiStatus::ServiceUnavailable("no endpoints available for service " + Quote(wanted.name));
 }
 
+// Those who write Endpoints must not be able to point the server at any address.
+// Source: isValidAddress of kubernetes, pkg/registry/core/service/storage/storage.go.
+bool IsAddressOfPod(const WatchCache& pods, const std::string& ns, const Value& address) {
+  const Value& target = address["targetRef"];
+  const WatchCache::Entry* pod = pods.Find(ns + "/" + target["name"].str());
+  if (pod == nullptr || target["namespace"].AsString() != ns) return false;
+  return std::ranges::any_of(pod->object["status"]["podIPs"].items(),
+                             [&](const Value& own) { return own["ip"] == address["ip"]; });
+}
+
+Value WithPodsOnly(const WatchCache& pods, const std::string& ns, const Value& endpoints) {
+  std::vector<Value> subsets;
+  for (const Value& subset : endpoints["subsets"].items()) {
+    std::vector<Value> addresses;
+    for (const Value& address : subset["addresses"].items()) {
+      if (IsAddressOfPod(pods, ns, address)) addresses.push_back(address);
+    }
+    subsets.push_back(subset.With("addresses", Value::Array(std::move(addresses))));
+  }
+  return endpoints.With("subsets", Value::Array(std::move(subsets)));
+}
+
 // The page of a pod on its way to a client.
 class Page : public Relay {
  public:
@@ -189,7 +211,8 @@ ApiResult<std::string> HttpProxy::AddressOf(const Call& call, const ProxyName& w
   if (call.info.resource == "pods") return ProxyAddress(wanted, object->object);
   const WatchCache::Entry* endpoints = storage_.Cache(api::BuiltinKind("", "v1", "Endpoints")).Find(key);
   if (endpoints == nullptr) return NoEndpoints(wanted);
-  return ProxyAddress(wanted, object->object, endpoints->object, random_.Next());
+  const WatchCache& pods = storage_.Cache(api::BuiltinKind("", "v1", "Pod"));
+  return ProxyAddress(wanted, object->object, WithPodsOnly(pods, call.info.ns, endpoints->object), random_.Next());
 }
 
 bool HttpProxy::IsKubelet(const Call& call, const ProxyName& wanted) const {

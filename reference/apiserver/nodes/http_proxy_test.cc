@@ -90,8 +90,13 @@ TEST(HttpProxy, SendsReadersToTheRootOfAPage) {
   TestServer t;
   t.Do("POST", "/api/v1/namespaces/default/services", R"({"metadata":{"name":"s"},"spec":{"ports":[{"port":80}]}})");
   t.Do("POST", "/api/v1/namespaces/default/endpoints",
-       R"({"metadata":{"name":"s"},"subsets":[{"addresses":[{"ip":"10.0.0.7"}],"ports":[{"port":8080}]}]})");
+       R"({"metadata":{"name":"s"},"subsets":[{"addresses":[{"ip":"10.0.0.7",
+           "targetRef":{"kind":"Pod","namespace":"default","name":"p"}}],"ports":[{"port":8080}]}]})");
   const std::string proxy = "/api/v1/namespaces/default/services/s:80/proxy";
+  EXPECT_EQ(t.Do("GET", proxy)->status, 503) << "no pod has that address";
+  t.Do("POST", "/api/v1/namespaces/default/pods",
+       R"({"metadata":{"name":"p"},"spec":{"containers":[{"name":"c","image":"i"}]}})");
+  t.Patch("/api/v1/namespaces/default/pods/p/status", R"({"status":{"podIP":"10.0.0.7"}})");
   const auto root = t.Do("GET", proxy + "?a=b");
   EXPECT_EQ(root->status, 301);
   EXPECT_EQ(root->headers.Get("location"), proxy + "/?a=b");

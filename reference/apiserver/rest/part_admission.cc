@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "reference/apiserver/admission/mutating_policies.h"
 #include "reference/apiserver/webhooks/in_turn.h"
 
 namespace kp::apiserver {
@@ -13,6 +14,9 @@ using api::Value;
 ApiResult<Value> AdmitForm(const AdmissionRequest& request) {
   Reviews* reviews = request.context.reviews;
   AdmissionRequest changed = request;
+  if (request.operation == "CONNECT") {
+    if (const ApiResult<Value> admitted = MutatingPolicies().Run(request); !admitted.ok()) return admitted;
+  }
   if (reviews != nullptr) {
     const ApiResult<Value> mutated = reviews->Mutate(request, nullptr);
     if (!mutated.ok()) return mutated;

@@ -99,6 +99,11 @@ Result<ReviewAnswer> ReadReview(const Value& review, const Value& question, Revi
   if (purpose == ReviewPurpose::kValidate || !answer.allowed) return answer;
   const Result<Value> patch = ReadPatch(response);
   if (!patch.ok()) return patch.status();
+  // In v1beta1, every patch is a JSON patch.
+  const bool has_type = question["apiVersion"].AsString().ends_with("/v1");
+  if (has_type && !patch->is_null() && response["patchType"].AsString() != "JSONPatch") {
+    return Status(Code::kInvalidArgument, "unsupported patch type " + Quote(response["patchType"].AsString()));
+  }
   answer.patch = *patch;
   return answer;
 }

@@ -104,11 +104,12 @@ class Enquiry : public std::enable_shared_from_this<Enquiry> {
       opinion_.is_missing = webhook_->ignores_failure();
       if (opinion_.is_missing) return Finish();
       return Refuse(ApiStatus::InternalError("failed calling webhook " + Quote(webhook_->name()) + ": " +
-                                             answer.status().message()));
+                                             answer.status().message()),
+                    "calling_webhook_error");
     }
     opinion_.warnings = answer->warnings;
     opinion_.audit_annotations = answer->audit_annotations;
-    if (!answer->allowed) return Refuse(Refused(webhook_->name(), answer->status));
+    if (!answer->allowed) return Refuse(Refused(webhook_->name(), answer->status), "no_error");
     if (answer->patch.is_null()) return Finish();
     if (seen_.is_null()) {
       return Refuse(
@@ -139,7 +140,14 @@ class Enquiry : public std::enable_shared_from_this<Enquiry> {
     });
   }
 
-  void Refuse(const ApiStatus& why) {
+  void Refuse(const ApiStatus& why, std::string_view error_type = "apiserver_internal_error") {
+    constexpr int kHighestCode = 600;
+    const int code = error_type == "apiserver_internal_error" ? 0 : std::min(why.code(), kHighestCode);
+    webhooks_.CountRejection(metrics::Labels({{"error_type", error_type},
+                                              {"name", webhook_->name()},
+                                              {"operation", request_.operation},
+                                              {"rejection_code", std::to_string(code)},
+                                              {"type", purpose_ == ReviewPurpose::kMutate ? "admit" : "validating"}}));
     opinion_.refusal = why;
     Finish();
   }

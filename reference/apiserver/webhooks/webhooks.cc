@@ -4,7 +4,9 @@
 #include <string_view>
 #include <utility>
 
+#include "reference/api/custom_schema.h"
 #include "reference/apiserver/admission/described.h"
+#include "reference/apiserver/admission/policy_run.h"
 #include "reference/apiserver/admission/request_match.h"
 #include "reference/base/strings.h"
 
@@ -26,13 +28,16 @@ bool IsReview(const api::Kind& kind) {
 }
 
 // Whether all conditions hold. Of those that fail the answer is the failure, unless another one does not hold.
-ApiResult<bool> DoHold(const Webhook& webhook, const AdmissionRequest& request) {
+ApiResult<bool> DoHold(const Webhook& webhook, const AdmissionRequest& request, const api::Kind& as) {
   if (webhook.conditions.conditions.empty()) return true;
-  const cel::Variables variables = VariablesOf(request);
+  // Only versions of a custom kind without a conversion webhook can be converted here.
+  const api::CustomMessage* custom = api::CustomMessageOf(request.kind);
+  const cel::Variables variables =
+      VariablesOf(request, custom != nullptr && custom->versions == nullptr ? as : request.kind);
   uint64_t left = kConditionsBudget;
   std::vector<std::string> errors;
   for (const NamedProgram& condition : webhook.conditions.conditions) {
-    const auto [holds, cost] = condition.program.Evaluate(variables, left);
+    const auto [holds, cost] = condition.program.Evaluate(variables, std::min(left, kMostCostOfExpression));
     left -= std::min(cost, left);
     if (holds.IsFalse()) return false;
     if (holds.is_error()) {
@@ -102,9 +107,14 @@ ApiResult<const api::Kind*> Webhooks::Match(const Webhook& webhook, const Admiss
     if (found != others.end()) as = *found;
   }
   if (as == nullptr) return none;
-  const ApiResult<bool> holds = DoHold(webhook, request);
+  const ApiResult<bool> holds = DoHold(webhook, request, *as);
   if (!holds.ok()) return holds.error();
   return *holds ? as : none;
+}
+
+void Webhooks::WriteMetrics(metrics::Page& page) const {
+  page.Counter("apiserver_admission_webhook_rejection_count", "Requests that were rejected because of a webhook.");
+  for (const auto& [labels, count] : rejections_) page.Add(count, labels);
 }
 
 }  // namespace kp::apiserver

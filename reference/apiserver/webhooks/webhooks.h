@@ -4,6 +4,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -19,6 +20,7 @@
 #include "reference/apiserver/storage/storage.h"
 #include "reference/apiserver/webhooks/webhook_client.h"
 #include "reference/base/random.h"
+#include "reference/metrics/page.h"
 
 namespace kp::apiserver {
 
@@ -51,6 +53,9 @@ class Webhooks {
   // that could not be evaluated.
   api::ApiResult<const api::Kind*> Match(const Webhook& webhook, const AdmissionRequest& request) const;
 
+  void CountRejection(const std::string& labels) { ++rejections_[labels]; }
+  void WriteMetrics(metrics::Page& page) const;
+
   runtime::Env& env() { return env_; }
   void Post(runtime::Task task) { env_.Post(alive_.Wrap(std::move(task))); }
   std::string NewUid() { return random_.Uuid(); }
@@ -72,6 +77,7 @@ class Webhooks {
   Random random_;
   Configurations mutating_;
   Configurations validating_;
+  std::map<std::string, uint64_t> rejections_;  // by the labels of the metric
   Alive alive_;
 };
 

@@ -6,6 +6,8 @@
 
 #include "reference/api/object_rules.h"
 #include "reference/apiserver/admission/policy_program.h"
+#include "reference/apiserver/admission/policy_run.h"
+#include "reference/apiserver/auth/authz.h"
 #include "reference/apiserver/kinds/admissionregistration/admission_rules.h"
 #include "reference/apiserver/kinds/condition_rules.h"
 #include "reference/apiserver/kinds/hooks.h"
@@ -242,17 +244,88 @@ FieldCauses ValidateValidatingStatus(const Value& object, const Value&) {
   return causes;
 }
 
+// A policy can reveal its parameters in its messages, so its author must be allowed to read them.
+// Source: kubernetes pkg/registry/admissionregistration/*/authz.go.
+api::ApiResult<Value> IfAuthorReads(const HookContext& context, const Value& object, const Value& param_kind,
+                                    Attributes asked, const char* field) {
+  asked.user = *context.user;
+  asked.group = asked.version = asked.resource = "*";
+  if (!param_kind.is_null()) {
+    const api::GroupVersionKind gvk = api::GroupVersionKind::Of(param_kind);
+    const std::string resource = ResourceOfParameters(gvk, *context.storage);
+    asked.group = gvk.group;
+    asked.version = gvk.version;
+    if (!resource.empty()) asked.resource = resource;
+  }
+  if (context.authorizer->Authorize(asked).allowed) return object;
+  return api::ApiStatus::Invalid(
+      "admissionregistration.k8s.io", object["kind"].AsString(), object["metadata"]["name"].AsString(),
+      {api::ForbiddenCause(field, "the author must be allowed to read the parameters: " + DescribeDenial(asked))});
+}
+
+api::ApiResult<Value> AdmitPolicyChange(const HookContext& context, const Value& object, const Value& old) {
+  const Value& kind = object["spec"]["paramKind"];
+  if (context.authorizer == nullptr || kind.is_null() || kind == old["spec"]["paramKind"]) return object;
+  return IfAuthorReads(context, object, kind, {.user = {}, .verb = "get", .ns = "*", .name = "*"}, "spec.paramKind");
+}
+
+api::ApiResult<Value> AdmitNewPolicy(const HookContext& context, const Value& object) {
+  return AdmitPolicyChange(context, object, Value());
+}
+
+std::vector<ObjectKey> BoundPolicyOf(const Value& binding) {
+  const Value& spec = binding["spec"];
+  if (spec["paramRef"].is_null() || spec["policyName"].empty()) return {};
+  const bool mutates = binding["kind"].AsString().starts_with("Mutating");
+  const char* kind = mutates ? "MutatingAdmissionPolicy" : "ValidatingAdmissionPolicy";
+  return {ObjectKey{&api::BuiltinKind("admissionregistration.k8s.io", "v1", kind), "", spec["policyName"].str()}};
+}
+
+api::ApiResult<Value> AdmitBindingChange(const HookContext& context, const Value& object, const Value& old) {
+  const Value& ref = object["spec"]["paramRef"];
+  const std::vector<ObjectKey> policies = BoundPolicyOf(object);
+  const bool is_same = ref == old["spec"]["paramRef"] && object["spec"]["policyName"] == old["spec"]["policyName"];
+  if (context.authorizer == nullptr || policies.empty() || is_same) return object;
+  const Value policy = context.Find(policies[0]);
+  const Attributes asked{.user = {},
+                         .verb = ref["name"].empty() ? "list" : "get",
+                         .ns = ref["namespace"].str(),
+                         .name = ref["name"].str()};
+  return IfAuthorReads(context, object, policy["spec"]["paramKind"], asked, "spec.paramRef");
+}
+
+api::ApiResult<Value> AdmitNewBinding(const HookContext& context, const Value& object) {
+  return AdmitBindingChange(context, object, Value());
+}
+
 }  // namespace
 
 KindHooks ValidatingAdmissionPolicyHooks() {
-  return {.validate = ValidateValidating, .validate_status = ValidateValidatingStatus, .version_required = true};
+  return {.admit_create = AdmitNewPolicy,
+          .admit_update = AdmitPolicyChange,
+          .validate = ValidateValidating,
+          .validate_status = ValidateValidatingStatus,
+          .version_required = true};
 }
 KindHooks ValidatingAdmissionPolicyBindingHooks() {
-  return {.validate = ValidateValidatingBinding, .version_required = true};
+  return {.references = BoundPolicyOf,
+          .admit_create = AdmitNewBinding,
+          .admit_update = AdmitBindingChange,
+          .validate = ValidateValidatingBinding,
+          .version_required = true};
 }
-KindHooks MutatingAdmissionPolicyHooks() { return {.validate = ValidateMutating, .version_required = true}; }
+KindHooks MutatingAdmissionPolicyHooks() {
+  return {.admit_create = AdmitNewPolicy,
+          .admit_update = AdmitPolicyChange,
+          .validate = ValidateMutating,
+          .version_required = true};
+}
 KindHooks MutatingAdmissionPolicyBindingHooks() {
-  return {.validate = ValidateMutatingBinding, .version_required = true};
+  return {.references = BoundPolicyOf,
+          .admit_create = AdmitNewBinding,
+          .admit_update = AdmitBindingChange,
+          .validate = ValidateMutatingBinding,
+          .version_required = true};
 }
 
 }  // namespace kp::apiserver
