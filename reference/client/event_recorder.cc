@@ -21,6 +21,9 @@ constexpr size_t kMostWaiting = 20'000;
 // timestamps. Source: kubernetes pkg/scheduler/schedule_one.go and framework/preemption.
 api::Value AsEventOfScheduler(const api::Value& event, WallTime now) {
   constexpr size_t kLongestNote = 1024;
+  constexpr size_t kLongestInstance = 128;
+  const std::string host = event["source"]["host"].str();
+  const std::string instance = event["reportingComponent"].str() + (host.empty() ? "" : "-" + host);
   const std::string_view reason = event["reason"].AsString();
   const std::string_view message = event["message"].AsString();
   const std::string note =
@@ -33,7 +36,7 @@ api::Value AsEventOfScheduler(const api::Value& event, WallTime now) {
       .With("action", reason == "Scheduled"   ? "Binding"
                       : reason == "Preempted" ? "Preempting"
                                               : "Scheduling")
-      .With("reportingInstance", event["reportingComponent"])
+      .With("reportingInstance", instance.substr(0, kLongestInstance))
       .With("message", note);
 }
 
