@@ -93,8 +93,8 @@
   changes:
     - replace: slice.size() < kMaxPerSlice
       with: slice.size() < 1000
-    - replace: rest.size() < kMaxPerSlice
-      with: rest.size() < 1000
+    - replace: left <= kMaxPerSlice
+      with: left <= 1000
 - name: downward-api-ignores-init-containers
   breaks: a resourceFieldRef does not find the init container or sidecar that it names
   by: [pods/environment/shows-resources-of-other-containers]
