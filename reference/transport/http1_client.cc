@@ -33,6 +33,7 @@ class Http1ClientConnection final : public ClientConnection,
     Headers headers = request.headers;
     if (!headers.Has("host")) headers.Add("host", authority_);
     if (!headers.Has("user-agent")) headers.Add("user-agent", core_->options().user_agent);
+    if (headers.Get("user-agent").empty()) headers.Remove("user-agent");  // as in Go, an empty value omits it
     chunked_ = call.more || !call.early.empty();
     if (chunked_) {
       headers.Add("transfer-encoding", "chunked");
