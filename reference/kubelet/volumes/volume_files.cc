@@ -17,15 +17,17 @@ namespace {
 constexpr int64_t kDefaultMode = 0644;
 constexpr unsigned kForItsUser = 0600;
 
-// Whom all containers run as, when they say so and agree.
+// Whom all containers run as, when they say so and agree. Ephemeral containers do not count.
 // Source: kubernetes pkg/volume/util/util.go, FsUserFrom.
 std::optional<int64_t> UserOfAll(const PodView& pod) {
   std::optional<int64_t> user;
-  for (ContainerView container : pod.AllContainers()) {
-    const Value& own = container.SecurityContext()["runAsUser"];
-    const Value& runs_as = own.is_null() ? pod.SecurityContext()["runAsUser"] : own;
-    if (runs_as.is_null() || user.value_or(runs_as.AsInt()) != runs_as.AsInt()) return std::nullopt;
-    user = runs_as.AsInt();
+  for (const api::View<Value>& list : {pod.InitContainers(), pod.Containers()}) {
+    for (ContainerView container : list) {
+      const Value& own = container.SecurityContext()["runAsUser"];
+      const Value& runs_as = own.is_null() ? pod.SecurityContext()["runAsUser"] : own;
+      if (runs_as.is_null() || user.value_or(runs_as.AsInt()) != runs_as.AsInt()) return std::nullopt;
+      user = runs_as.AsInt();
+    }
   }
   return user;
 }

@@ -47,6 +47,26 @@ int64_t MemoryLimitOf(const PodView& pod) {
 
 bool IsForReadingOnly(const Value& modes) { return modes.size() == 1 && modes[0].AsString() == "ReadOnlyMany"; }
 
+// As for mount(8), an entry can have several options, and the last of "ro" and "rw" counts.
+bool HasReadOnlyOption(const Value& options) {
+  bool read_only = false;
+  for (const Value& entry : options.items()) {
+    for (std::string_view option : Split(entry.AsString(), ',')) {
+      if (option == "ro" || option == "rw") read_only = option == "ro";
+    }
+  }
+  return read_only;
+}
+
+// Access modes only serve to match claims, unless a driver enforces them, as the bundled one does. Other drivers get
+// both fields and decide for themselves.
+bool IsMountedReadOnly(const PersistentVolumeView& volume) {
+  const Value& spec = volume.Spec();
+  const bool is_bundled = volume.CsiDriver() == client::kLocalStorage;
+  if (is_bundled && IsForReadingOnly(spec["accessModes"])) return true;
+  return (is_bundled || spec.Has("local")) && volume.VolumeMode() != "Block" && HasReadOnlyOption(spec["mountOptions"]);
+}
+
 constexpr char kAsFiles[] = "volumeMounts";
 constexpr char kAsDevice[] = "volumeDevices";
 
@@ -70,8 +90,7 @@ Result<VolumePlace> PlaceOfClaim(const Value& pod, const Value& pod_volume, cons
     return Status(Code::kUnavailable, "PVC is not bound");
   const Value& spec = volume.Spec();
   VolumePlace place;
-  place.read_only =
-      VolumeView(pod_volume).PersistentVolumeClaim()["readOnly"].AsBool() || IsForReadingOnly(spec["accessModes"]);
+  place.read_only = VolumeView(pod_volume).PersistentVolumeClaim()["readOnly"].AsBool() || IsMountedReadOnly(volume);
   place.device = volume.VolumeMode() == "Block";
   if (place.device && place.read_only)
     return Status(Code::kUnimplemented, "this node cannot keep pods from writing to raw block devices");

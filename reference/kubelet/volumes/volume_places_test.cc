@@ -14,20 +14,30 @@ using api::Value;
 
 const Value kClaimVolume = Obj({{"name", "data"}, {"persistentVolumeClaim", Obj({{"claimName", "claim"}})}});
 
-// The place of a claim that is bound to a volume of these access modes.
-Result<VolumePlace> PlaceOfBound(const Value& volume, const Value& access_modes, std::string_view mode = "Filesystem") {
-  const Value spec = Obj({{"accessModes", access_modes}, {"volumeMode", mode}, {"local", Obj({{"path", "/d"}})}});
+Result<VolumePlace> PlaceOfSpec(const Value& volume, const Value& spec) {
   PodSources sources;
   sources.claims["claim"] = {Obj({{"status", Obj({{"phase", "Bound"}})}}), Obj({{"spec", spec}})};
   return PlaceOf({}, volume, sources);
+}
+
+// The place of a claim that is bound to a volume of these access modes.
+Result<VolumePlace> PlaceOfBound(const Value& volume, const Value& access_modes, std::string_view mode = "Filesystem") {
+  return PlaceOfSpec(volume,
+                     Obj({{"accessModes", access_modes}, {"volumeMode", mode}, {"local", Obj({{"path", "/d"}})}}));
 }
 
 TEST(VolumePlaces, AClaimIsReadOnlyByItsUseOrByItsVolume) {
   const Value read_only = kClaimVolume.With({"persistentVolumeClaim", "readOnly"}, true);
   EXPECT_FALSE(PlaceOfBound(kClaimVolume, Arr({"ReadWriteOnce"}))->read_only);
   EXPECT_FALSE(PlaceOfBound(kClaimVolume, Arr({"ReadOnlyMany", "ReadWriteOnce"}))->read_only);
-  EXPECT_TRUE(PlaceOfBound(kClaimVolume, Arr({"ReadOnlyMany"}))->read_only);
+  EXPECT_FALSE(PlaceOfBound(kClaimVolume, Arr({"ReadOnlyMany"}))->read_only) << "no driver enforces it";
   EXPECT_TRUE(PlaceOfBound(read_only, Arr({"ReadWriteOnce"}))->read_only);
+}
+
+TEST(VolumePlaces, ALocalVolumeFollowsTheLastOfTheOptionsRoAndRw) {
+  const Value local = Obj({{"local", Obj({{"path", "/d"}})}});
+  EXPECT_TRUE(PlaceOfSpec(kClaimVolume, local.With("mountOptions", Arr({"noatime,ro"})))->read_only);
+  EXPECT_FALSE(PlaceOfSpec(kClaimVolume, local.With("mountOptions", Arr({"ro", "rw"})))->read_only);
 }
 
 TEST(VolumePlaces, AnEphemeralVolumeIsTheClaimThatWasMadeForItsPod) {
@@ -85,8 +95,9 @@ TEST(VolumePlaces, AClaimHasToBeThereAndBound) {
   EXPECT_EQ(error({}), "persistentvolumeclaim \"claim\" not found");
   EXPECT_EQ(error({Obj({{"status", Obj({{"phase", "Pending"}})}}), bound}), "PVC is not bound");
   EXPECT_EQ(error({bound, Value()}), "PVC is not bound");
-  const Value device = Obj({{"spec", Obj({{"volumeMode", "Block"}, {"accessModes", Arr({"ReadOnlyMany"})}})}});
-  EXPECT_EQ(error({bound, device}), "this node cannot keep pods from writing to raw block devices");
+  const Value read_only = kClaimVolume.With({"persistentVolumeClaim", "readOnly"}, true);
+  EXPECT_EQ(PlaceOfBound(read_only, Arr({"ReadOnlyMany"}), "Block").status().message(),
+            "this node cannot keep pods from writing to raw block devices");
 }
 
 TEST(VolumePlaces, AHostPathIsAsThePodSays) {
