@@ -109,6 +109,7 @@ kubelet::ContainerUsage OwnUsage() {
 void DescribeMachine(const std::string& folder, kubelet::KubeletOptions& options) {
   options.node.resources = OwnResources(folder);
   options.node.kernel = OwnKernel();
+  std::ifstream("/proc/sys/kernel/random/boot_id") >> options.node.boot_id;
   options.node.architecture = kArchitecture;
   options.server.own_usage = OwnUsage;
   options.csi.root = std::filesystem::absolute(folder);

@@ -80,7 +80,7 @@
   breaks: a pod that waits for its image does not say why
   by: [pods/image/status-says-why-it-is-missing]
   in: reference/kubelet/pods/pod_worker.cc
-  before: turn.Do(Action::Normal("BackOff", words));
+  before: turn.Do(Action::Normal("BackOff", words).About(spec.Name()));
   insert: state.waiting_message = words;
 - name: kubelet-always-pulls
   breaks: an image that is present is pulled again whatever the policy says

@@ -37,7 +37,7 @@
   breaks: a container has sixteen volumes at most
   by: [pods/files/come-from-many-objects-at-once]
   in: reference/kubelet/pods/container_config.cc
-  before: 'config.mounts.push_back({std::string(mount.Name()), *place, path, *part, read_only, PropagationOf(mount)});'
+  before: config.mounts.push_back(added);
   insert: if (config.mounts.size() >= 16) continue;
 - name: kubelet-takes-parts-outside
   breaks: a subPathExpr may lead out of its volume

@@ -49,12 +49,14 @@ EventRecorder::EventRecorder(runtime::Env& env, KubeClient& client, std::string 
 void EventRecorder::Record(const api::Value& regarding, std::string_view type, std::string_view reason,
                            std::string_view message) {
   const api::Value& meta = regarding["metadata"];
-  const api::Value involved = api::Obj({{"apiVersion", regarding["apiVersion"]},
-                                        {"kind", regarding["kind"]},
-                                        {"name", meta["name"]},
-                                        {"namespace", meta["namespace"].is_null() ? api::Value("") : meta["namespace"]},
-                                        {"uid", meta["uid"]},
-                                        {"resourceVersion", meta["resourceVersion"]}});
+  api::Value involved = api::Obj({{"apiVersion", regarding["apiVersion"]},
+                                  {"kind", regarding["kind"]},
+                                  {"name", meta["name"]},
+                                  {"namespace", meta["namespace"].is_null() ? api::Value("") : meta["namespace"]},
+                                  {"uid", meta["uid"]},
+                                  {"resourceVersion", meta["resourceVersion"]}});
+  // A caller can add this field to the object to name a part of it, such as a container.
+  if (regarding.Has("fieldPath")) involved = involved.With("fieldPath", regarding["fieldPath"]);
   Record({involved, std::string(type), std::string(reason), std::string(message), ""});
 }
 
@@ -65,7 +67,8 @@ void EventRecorder::Record(Note note) {
     verdict = limits_.Judge(object, note.type, note.reason, note.message, env_.Now());
   }
   // No message begins with a line break.
-  note.identity = object + "\n" + note.reason + "\n" + (verdict.combined ? "\n" : note.message);
+  const std::string part = verdict.combined ? "" : note.involved["fieldPath"].str();
+  note.identity = object + part + "\n" + note.reason + "\n" + (verdict.combined ? "\n" : note.message);
   if (verdict.combined) note.message = "(combined from similar events): " + note.message;
   if (!verdict.dropped) return Count(note);
   const auto known = known_.find(note.identity);

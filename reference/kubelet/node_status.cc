@@ -118,7 +118,7 @@ Value NodeStatus(const Value& node, const NodeOptions& options, const std::strin
                                 {"containerRuntimeVersion", runtime_version},
                                 {"machineID", options.name},
                                 {"systemUUID", options.name},
-                                {"bootID", options.name}})}});
+                                {"bootID", options.boot_id.empty() ? options.name : options.boot_id}})}});
 }
 
 // Source: k8s.io/component-helpers nodedeclaredfeatures/features.

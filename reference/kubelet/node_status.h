@@ -31,6 +31,7 @@ struct NodeOptions {
   // The cloud controller manager gives the node its addresses, and keeps pods away until then.
   bool external_cloud = false;
   std::string second_ip = {};  // of the other family
+  std::string boot_id = {};    // of the kernel; a simulated node has none, and reports its name
 };
 
 // As it is registered: labels, addresses, capacity, no conditions true yet.

@@ -4,6 +4,8 @@
 
 #include "reference/base/strings.h"
 #include "reference/kubelet/pods/container_lists.h"
+#include "reference/kubelet/sources/static_pod.h"
+#include "reference/metrics/page.h"
 
 namespace kp::kubelet {
 
@@ -65,10 +67,30 @@ std::vector<RunningPod> PodLookup::ListRunning() const {
   return running;
 }
 
+// Source: kubernetes pkg/kubelet/prober/worker.go, newWorker.
+std::map<std::string, int64_t> PodLookup::CountProbes() const {
+  std::map<std::string, int64_t> counts;
+  for (const auto& [uid, runner] : pods_.runners()) {
+    const PodView& pod = runner->worker().view();
+    for (const auto& [key, count] : runner->probe_counts()) {
+      const auto& [container, type, result] = key;
+      counts[metrics::Labels({{"container", container},
+                              {"namespace", pod.Namespace()},
+                              {"pod", pod.Name()},
+                              {"pod_uid", uid},
+                              {"probe_type", type},
+                              {"result", result}})] = count;
+    }
+  }
+  return counts;
+}
+
 std::vector<Value> PodLookup::ListPods() const {
   std::vector<Value> pods;
   for (const auto& [uid, runner] : pods_.runners()) {
-    if (!runner->IsGone()) pods.push_back(runner->worker().pod());
+    if (runner->IsGone()) continue;
+    const Value& pod = runner->worker().pod();
+    pods.push_back(IsStatic(pod) ? pod : pod.With({"metadata", "annotations", "kubernetes.io/config.source"}, "api"));
   }
   return pods;
 }

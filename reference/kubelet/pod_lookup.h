@@ -18,6 +18,8 @@ class PodLookup final : public ServedPods {
   const std::string& NodeName() const override { return context_.options.node.name; }
   std::vector<RunningPod> ListRunning() const override;
   std::map<std::string, int64_t> CountExits() const override { return pods_.exits(); }
+  std::map<std::string, int64_t> CountProbes() const override;
+  int Release() const override { return context_.options.node.release; }
   std::vector<api::Value> ListPods() const override;
   api::ApiResult<ContainerLog> FindLog(const std::string& ns, const std::string& name, const std::string& container,
                                        bool previous) override;

@@ -17,6 +17,7 @@ struct RuntimeNotes {
   // ---- what the test decides ----
   std::vector<FoundPod> found;  // runs since an earlier kubelet
   bool needs_tokens = false;
+  bool has_recursive_read_only = true;
   Status sandbox_error;
   Status start_error;
   Status update_error;
@@ -105,6 +106,7 @@ class NotingRuntime final : public SimRuntime {
     SimRuntime::OnExit(std::move(on_exit));
   }
   void OnSandboxLost(std::function<void(const std::string&)> on_lost) override { notes_.on_lost = std::move(on_lost); }
+  bool HasRecursiveReadOnly(const std::string&) const override { return notes_.has_recursive_read_only; }
   bool NeedsTokens() const override { return notes_.needs_tokens; }
   Status SetUpVolume(const std::string& pod_uid, const std::string& volume, const VolumePlace& place) override {
     notes_.places[volume] = place;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 
 #include "reference/containers/cri/calls.h"
@@ -46,6 +47,7 @@ struct CriContainer {
 struct CriState {
   std::string version = "cri://unknown";
   CgroupDriver driver = CgroupDriver::kFiles;
+  std::set<std::string> recursive_handlers;        // those with recursive read-only mounts; "" is the default one
   int64_t looks = 0;                               // at what becomes of pods and containers, so far
   std::map<std::string, CriPod> pods;              // by id of the sandbox
   std::map<std::string, CriContainer> containers;  // by id

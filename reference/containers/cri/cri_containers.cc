@@ -120,6 +120,11 @@ void CriContainers::Remove(const std::string& container) {
                                         [](const Result<cri::ContainerId>&) {});
 }
 
+bool CriContainers::HasRecursiveReadOnly(const std::string& sandbox_id) const {
+  const auto pod = context_.state.pods.find(sandbox_id);
+  return context_.state.recursive_handlers.contains(pod == context_.state.pods.end() ? "" : pod->second.config.handler);
+}
+
 std::string CriContainers::ImageOf(const std::string& id) const {
   const auto container = context_.state.containers.find(id);
   return container == context_.state.containers.end() ? "" : container->second.image;

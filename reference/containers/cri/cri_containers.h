@@ -36,6 +36,7 @@ class CriContainers : public kubelet::ContainerService {
   }
   void StartContainer(const kubelet::ContainerConfig& config, Completion<Result<std::string>> done) override;
   bool ReadsCdi() const override { return true; }
+  bool HasRecursiveReadOnly(const std::string& sandbox_id) const override;
   std::string ImageOf(const std::string& id) const override;
   void UpdateContainer(const std::string& id, const kubelet::Resources& resources, Completion<Status> done) override;
   void StopContainer(const std::string& id, Duration grace) override;

@@ -343,5 +343,23 @@ TEST_F(CriContainers, ALogIsWhereTheRuntimeWritesIt) {
   EXPECT_EQ(*runtime_->logs().LogPath("u1", "app", 2), path);
 }
 
+TEST_F(CriContainers, MountsAreRecursivelyReadOnlyWithHandlersThatSupportIt) {
+  EXPECT_FALSE(runtime_->containers().HasRecursiveReadOnly("s1"));
+  Put<cri::StatusResponse>("Status", R"(runtime_handlers {features {recursive_read_only_mounts: true}}
+                                        runtime_handlers {name: "kata"})");
+  Put<cri::ListPodSandboxResponse>("ListPodSandbox", R"(items {id: "s1"} items {id: "s2" runtime_handler: "kata"})");
+  Start();
+  EXPECT_TRUE(runtime_->containers().HasRecursiveReadOnly("s1"));
+  EXPECT_FALSE(runtime_->containers().HasRecursiveReadOnly("s2"));
+}
+
+TEST_F(CriContainers, TheRuntimeIsAskedForARecursiveReadOnlyMount) {
+  kubelet::ContainerConfig config = App();
+  config.mounts = {{"data", {}, "/data", "", true}};
+  config.mounts[0].recursive_read_only = true;
+  EXPECT_EQ(*Run(config), "c1");
+  EXPECT_TRUE(Asked<cri::CreateContainerRequest>("CreateContainer").config().mounts(0).recursive_read_only());
+}
+
 }  // namespace
 }  // namespace kp::containers

@@ -52,6 +52,8 @@ struct CriImages::Pull {
   Completion<Status> done;
 };
 
+Status CriImages::CheckImageName(const std::string& image) const { return ParseImageReference(image).status(); }
+
 void CriImages::PullImage(const std::string& image, const std::vector<std::string>& logins, Completion<Status> done) {
   const auto reference = ParseImageReference(image);
   if (!reference.ok()) return context_.env.Post([done = std::move(done), s = reference.status()] { done(s); });

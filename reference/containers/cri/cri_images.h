@@ -18,6 +18,7 @@ class CriImages : public kubelet::ImageService {
       : context_(context), removable_(context.calls), garbage_(context.env, removable_, context.options.garbage) {}
 
   void HasImage(const std::string& image, Completion<bool> done) override;
+  Status CheckImageName(const std::string& image) const override;
   void ListImages(Completion<std::vector<kubelet::NodeImage>> done) override;
   void PullImage(const std::string& image, const std::vector<std::string>& logins, Completion<Status> done) override;
   void RemoveUnused(std::function<void()> done) override { garbage_.RemoveUnused(std::move(done)); }

@@ -27,7 +27,8 @@ void CriUsage::Read() {
       usage_[id] = {.cpu_nanos = stats.cpu().usage_core_nano_seconds().value(),
                     .memory_bytes = working_set,
                     .inactive_bytes = std::max(stats.memory().usage_bytes().value(), working_set) - working_set,
-                    .rss_bytes = stats.memory().rss_bytes().value()};
+                    .rss_bytes = stats.memory().rss_bytes().value(),
+                    .swap_bytes = stats.swap().swap_usage_bytes().value()};
       layer_bytes_[id] = static_cast<int64_t>(stats.writable_layer().used_bytes().value());
     }
   });

@@ -38,6 +38,7 @@ Status AddMounts(const kubelet::ContainerConfig& config, const std::string& pod_
     }
     cri::Mount& added = *message.add_mounts();
     added.set_container_path(mount.container_path);
+    added.set_recursive_read_only(mount.recursive_read_only);
     if (mount.place.kind == kubelet::VolumePlace::Kind::kImage) {
       added.set_readonly(true);
       added.mutable_image()->set_image(mount.place.path);

@@ -51,7 +51,10 @@ Status PodFiles::Limit(const std::string& pod_uid, const std::string& volume, in
   const std::string path = PathOf(pod_uid, volume, place);
   if (IsMountPoint(path)) return Status::Ok();  // since an earlier sandbox of the pod
   const std::string options = "mode=1777,size=" + std::to_string(bytes);
-  if (mount("tmpfs", path.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, options.c_str()) == 0) return Status::Ok();
+  // Linux has noswap since 6.4, and only outside of user namespaces.
+  for (const std::string& data : {options + ",noswap", options}) {
+    if (mount("tmpfs", path.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, data.c_str()) == 0) return Status::Ok();
+  }
   return SystemError("mount " + path);
 }
 

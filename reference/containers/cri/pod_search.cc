@@ -34,10 +34,21 @@ void PodSearch::FindRuntime() {
     context_.state.version = version->runtime_name() + "://" + version->runtime_version();
     FindCgroupDriver(context_.calls, alive_.Wrap([this](CgroupDriver driver) {
       context_.state.driver = driver;
-      FindPods();
+      FindHandlers();
     }));
   });
   context_.calls.Call<cri::VersionResponse>("RuntimeService/Version", cri::VersionRequest(), std::move(answered));
+}
+
+void PodSearch::FindHandlers() {
+  auto answered = alive_.Wrap([this](const Result<cri::StatusResponse>& status) {
+    if (!status.ok()) return Retry(status.status());
+    for (const cri::RuntimeHandler& handler : status->runtime_handlers()) {
+      if (handler.features().recursive_read_only_mounts()) context_.state.recursive_handlers.insert(handler.name());
+    }
+    FindPods();
+  });
+  context_.calls.Call<cri::StatusResponse>("RuntimeService/Status", cri::StatusRequest(), std::move(answered));
 }
 
 void PodSearch::FindPods() {
@@ -52,6 +63,7 @@ void PodSearch::FindPods() {
         continue;
       }
       kubelet::SandboxConfig config{about.namespace_(), about.name(), about.uid(), ""};
+      config.handler = pod.runtime_handler();
       const auto shared = pod.annotations().find(kShared);
       if (shared != pod.annotations().end()) ReadShared(shared->second, config);
       context_.state.pods[pod.id()] = {config, "", about.attempt()};

@@ -18,6 +18,7 @@ class PodSearch {
 
  private:
   void FindRuntime();
+  void FindHandlers();
   void FindPods();
   void Retry(const Status& why);
   void FindAddresses();

@@ -311,6 +311,7 @@ CgroupUsage Cgroup::Usage() const {
     usage.inactive_bytes = std::min(all, idle);
     usage.memory_bytes = all - usage.inactive_bytes;
     usage.rss_bytes = number("memory.stat", hierarchy.unified ? "anon" : "total_rss");
+    usage.swap_bytes = hierarchy.unified ? number("memory.swap.current", "") : number("memory.stat", "total_swap");
   }
   return usage;
 }

@@ -47,6 +47,7 @@ struct CgroupUsage {
   uint64_t processes = 0;
   uint64_t inactive_bytes = 0;
   uint64_t rss_bytes = 0;
+  uint64_t swap_bytes = 0;
 };
 
 class Cgroup {

@@ -14,6 +14,7 @@ void Fields(Visitor& visit, MountSpec& mount) {
   visit("device", mount.device);
   visit("noPrograms", mount.no_programs);
   visit("propagation", mount.propagation);
+  visit("recursiveReadOnly", mount.recursive_read_only);
 }
 
 template <typename Visitor>
@@ -108,6 +109,7 @@ void Fields(Visitor& visit, PodSpec& pod) {
   visit("sysctls", pod.sysctls);
   visit("secondAddress", pod.second_address);
   visit("secondGateway", pod.second_gateway);
+  visit("hasRecursiveReadOnly", pod.has_recursive_read_only);
 }
 
 template <typename Visitor>

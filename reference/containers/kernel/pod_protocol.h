@@ -34,6 +34,7 @@ struct MountSpec {
   // Of later mounts inside: "slave" from the node, "shared" both ways; "": none. "late": none either, but the source
   // itself may have been mounted after the pod's sandbox was made, which alone does not see it.
   std::string propagation;
+  bool recursive_read_only = false;  // the mounts below it are read-only too
 };
 
 struct ResourceLimit {  // setrlimit
@@ -110,6 +111,7 @@ struct PodSpec {
   std::vector<std::string> sysctls;  // "net/core/somaxconn=128"; a "-" in front: may fail, as in sysctl.conf(5)
   std::string second_address;        // of the other family; "": it has none
   std::string second_gateway;
+  bool has_recursive_read_only = false;  // its supervisor follows that field of mounts
 };
 
 struct UserReport {

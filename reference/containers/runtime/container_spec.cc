@@ -74,7 +74,7 @@ MountSpec MountOf(const kubelet::Mount& mount) {
                                                                                              : "";
   const bool of_image = mount.place.kind == kubelet::VolumePlace::Kind::kImage;
   return {mount.place.path,   mount.sub_path, mount.container_path, mount.read_only,
-          mount.place.device, of_image,       propagation};
+          mount.place.device, of_image,       propagation,          mount.recursive_read_only};
 }
 
 // What an image declares by VOLUME, as far as the pod mounts nothing there.

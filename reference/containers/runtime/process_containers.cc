@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "reference/base/strings.h"
+#include "reference/containers/kernel/loopback_network.h"
+#include "reference/containers/kernel/mount_calls.h"
 #include "reference/containers/runtime/container_mounts.h"
 #include "reference/containers/runtime/container_program.h"
 #include "reference/containers/runtime/container_spec.h"
@@ -24,6 +26,8 @@ ProcessContainers::ProcessContainers(runtime::Env& env, const Parts& parts, Opti
       options_(std::move(options)),
       random_(env.random().Fork("containers")),
       hierarchies_(FindWritableHierarchies()),
+      // Traced containers, whose network is on the loopback range, have no mounts of their own.
+      has_recursive_read_only_(!LoopbackNetwork::At(parts.network.path()) && CanMakeTreesReadOnly()),
       probes_(env, Access()) {}
 
 ContainerAccess ProcessContainers::Access() const {
@@ -48,6 +52,7 @@ void ProcessContainers::RunSandbox(const kubelet::SandboxConfig& config, Complet
   pod.id = HexEncode(random_.Bytes(32));
   pod.hierarchies = hierarchies_;
   pod.lifeline = options_.lifeline;
+  pod.has_recursive_read_only = has_recursive_read_only_;
   if (config.host_network) pod.address = options_.node_ip;
   // What the containers of the pod have as /dev/shm.
   if (!config.host_ipc) pod.memory.push_back({parts_.pods.FolderOf(pod.id) + "/shm", kSharedMemoryLimit, true});
@@ -126,6 +131,12 @@ std::string ProcessContainers::ImageOf(const std::string& id) const {
   return image == image_of_.end() ? "" : image->second;
 }
 
+// The supervisor of a pod may be of an earlier release, which would ignore the field.
+bool ProcessContainers::HasRecursiveReadOnly(const std::string& sandbox_id) const {
+  const PodSpec* pod = parts_.pods.Find(sandbox_id);
+  return pod == nullptr ? has_recursive_read_only_ : pod->has_recursive_read_only;
+}
+
 void ProcessContainers::UpdateContainer(const std::string& id, const kubelet::Resources& resources,
                                         Completion<Status> done) {
   const PodSpec* pod = parts_.pods.PodOf(id);
@@ -138,8 +149,8 @@ Result<kubelet::ContainerUsage> ProcessContainers::Usage(const std::string& id) 
   const PodSpec* pod = parts_.pods.PodOf(id);
   if (pod == nullptr) return Status(Code::kNotFound, "container not running");
   const CgroupUsage usage = Cgroup(pod->hierarchies, pod->group + "/" + id).Usage();
-  return kubelet::ContainerUsage{usage.cpu_nanos, usage.memory_bytes, usage.processes, usage.inactive_bytes,
-                                 usage.rss_bytes};
+  return kubelet::ContainerUsage{usage.cpu_nanos,      usage.memory_bytes, usage.processes,
+                                 usage.inactive_bytes, usage.rss_bytes,    usage.swap_bytes};
 }
 
 }  // namespace kp::containers

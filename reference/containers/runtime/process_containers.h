@@ -46,6 +46,7 @@ class ProcessContainers : public kubelet::ContainerService {
   std::string ImageOf(const std::string& id) const override;
   bool ReportsUsers() const override { return true; }
   std::optional<kubelet::ContainerUser> UserOf(const std::string& id) const override { return parts_.pods.UserOf(id); }
+  bool HasRecursiveReadOnly(const std::string& sandbox_id) const override;
   void UpdateContainer(const std::string& id, const kubelet::Resources& resources, Completion<Status> done) override;
   void StopContainer(const std::string& id, Duration grace) override { parts_.pods.Stop(id, grace); }
   void OnExit(std::function<void(const kubelet::ContainerExit&)> on_exit) override {
@@ -69,6 +70,7 @@ class ProcessContainers : public kubelet::ContainerService {
   const Options options_;
   Random random_;
   std::vector<CgroupHierarchy> hierarchies_;
+  const bool has_recursive_read_only_;           // for new sandboxes
   std::map<std::string, std::string> image_of_;  // by container; the image by its digest
   ContainerProbes probes_;
   Alive alive_;

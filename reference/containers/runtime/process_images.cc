@@ -64,6 +64,8 @@ void ProcessImages::ListImages(Completion<std::vector<kubelet::NodeImage>> done)
   }));
 }
 
+Status ProcessImages::CheckImageName(const std::string& image) const { return ParseImageName(image).status(); }
+
 void ProcessImages::PullImage(const std::string& image, const std::vector<std::string>& logins,
                               Completion<Status> done) {
   for (const std::string& folder : stores_) {

@@ -28,6 +28,7 @@ class ProcessImages : public kubelet::ImageService {
   Result<Image> Use(const std::string& name);
 
   void HasImage(const std::string& image, Completion<bool> done) override;
+  Status CheckImageName(const std::string& image) const override;
   void ListImages(Completion<std::vector<kubelet::NodeImage>> done) override;
   void PullImage(const std::string& image, const std::vector<std::string>& logins, Completion<Status> done) override;
   void RemoveUnused(std::function<void()> done) override { garbage_.RemoveUnused(std::move(done)); }

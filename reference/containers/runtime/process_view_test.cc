@@ -1,6 +1,10 @@
 // What the programs of a container see, and how they are stopped.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sched.h>
+#include <sys/mount.h>
+
+#include <thread>
 
 #include "reference/containers/runtime/test_pods.h"
 
@@ -71,6 +75,27 @@ TEST_F(ProcessView, FoldersAreMountedBeforeWhatLiesInThem) {
   config.mounts = {{.volume = "inner", .place = {}, .container_path = "/a/b/", .sub_path = ""},
                    {.volume = "outer", .place = {}, .container_path = "/a", .sub_path = ""}};
   EXPECT_EQ(OutputOf(config), "stdout F here\nstdout F web\n");
+}
+
+TEST_F(ProcessView, AMountBelowAVolumeIsReadOnlyOnlyIfTheModeIsRecursive) {
+  if (!runtime_->containers().HasRecursiveReadOnly("")) GTEST_SKIP() << "not run: needs namespaces and Linux 5.12";
+  const std::string below = folder_ / "host/below";
+  ASSERT_EQ(MakeFolders(below), Status::Ok());
+  // The mount namespace belongs to this thread, and the pod that it starts gets a copy.
+  std::thread([&] {
+    ASSERT_EQ(unshare(CLONE_NEWNS), 0);
+    ASSERT_EQ(mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr), 0);
+    ASSERT_EQ(mount("tmpfs", below.c_str(), "tmpfs", 0, nullptr), 0);
+    ContainerConfig config =
+        Shell("for d in /plain /plain/below /all /all/below; do (echo $d >> $d/f) 2> /dev/null && echo $d; done");
+    kubelet::Mount volume{"v", {VolumePlace::Kind::kHost, folder_ / "host", ""}, "/plain", "", true};
+    config.mounts.push_back(volume);
+    volume.container_path = "/all";
+    volume.recursive_read_only = true;
+    config.mounts.push_back(volume);
+    EXPECT_EQ(OutputOf(config), "stdout F /plain/below\n");
+    EXPECT_EQ(WriteFile(below + "/of-the-node", "x"), Status::Ok()) << "the node's own mount stays writable";
+  }).join();
 }
 
 TEST_F(ProcessView, TheHostsNameIsInAFile) {

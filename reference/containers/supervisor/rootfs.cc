@@ -10,6 +10,7 @@
 #include <cerrno>
 
 #include "reference/containers/kernel/files.h"
+#include "reference/containers/kernel/mount_calls.h"
 #include "reference/containers/supervisor/devices.h"
 #include "reference/containers/supervisor/group_mounts.h"
 #include "reference/containers/supervisor/layers.h"
@@ -57,9 +58,11 @@ Status MountVolume(int root, const MountSpec& spec) {
   const Fd mounted = OpenInRoot(root, spec.target, O_PATH);
   const std::string same = "/proc/self/fd/" + std::to_string(mounted.get());
   const unsigned long limits = LimitsOf(same) | (spec.no_programs ? MS_NOEXEC : 0);
-  if (mount(nullptr, same.c_str(), nullptr, MS_REMOUNT | MS_BIND | MS_RDONLY | limits, nullptr) == 0)
-    return Status::Ok();
-  return SystemError("make " + spec.target + " read-only");
+  if (mount(nullptr, same.c_str(), nullptr, MS_REMOUNT | MS_BIND | MS_RDONLY | limits, nullptr) != 0)
+    return SystemError("make " + spec.target + " read-only");
+  if (spec.recursive_read_only && MakeTreeReadOnly(mounted.get()) != 0)
+    return SystemError("make the mounts below " + spec.target + " read-only");
+  return Status::Ok();
 }
 
 // On itself: a mount of its own stays as it is when the root becomes read-only, and has the image's files.

@@ -81,6 +81,10 @@ Status MountMemory(const MemoryMount& memory) {
   if (memory.group >= 0) data = "mode=3777,gid=" + std::to_string(memory.group);
   if (memory.limit > 0) data += ",size=" + std::to_string(memory.limit);
   const unsigned long flags = memory.for_anyone ? kHarmless : MS_NOSUID | MS_NODEV;
+  // Linux has this option since 6.4, and only outside of user namespaces.
+  const std::string unswapped = data + ",noswap";
+  if (!memory.for_anyone && mount("tmpfs", memory.path.c_str(), "tmpfs", flags, unswapped.c_str()) == 0)
+    return Status::Ok();
   if (mount("tmpfs", memory.path.c_str(), "tmpfs", flags, data.c_str()) == 0) return Status::Ok();
   return SystemError("mount a volume in memory on " + memory.path);
 }

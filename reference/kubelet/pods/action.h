@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -54,6 +55,12 @@ struct Action {
     return {.kind = Kind::kEvent, .type = "Warning", .reason = std::move(reason), .message = std::move(message)};
   }
   static Action Finish() { return {.kind = Kind::kFinish}; }
+
+  // The same event, about one container instead of the whole pod.
+  Action About(std::string_view name) && {
+    container = name;
+    return std::move(*this);
+  }
 };
 
 // One look at a pod: what is to be done now, and when to look again if nothing happens.

@@ -7,6 +7,7 @@
 #include "reference/api/views/pod.h"
 #include "reference/api/views/volume.h"
 #include "reference/base/strings.h"
+#include "reference/kubelet/pods/container_lists.h"
 #include "reference/kubelet/pods/environment.h"
 #include "reference/kubelet/pods/oom_score.h"
 #include "reference/kubelet/pods/pod_totals.h"
@@ -85,13 +86,14 @@ Status AddMounts(const PodView& pod, const ContainerView& container, const PodSo
       const bool read_only = mount.ReadOnly() || place->read_only;
       std::string path(mount.MountPath());
       if (!path.starts_with('/')) path.insert(0, "/");  // as upstream's makeMounts
-      config.mounts.push_back({std::string(mount.Name()), *place, path, *part, read_only, PropagationOf(mount)});
+      Mount added{std::string(mount.Name()), *place, path, *part, read_only, PropagationOf(mount)};
+      added.recursive_read_only = WantsRecursiveReadOnly(mount.value());
+      config.mounts.push_back(added);
       // A storage driver is asked to mount volumes where this kubelet has them, and must find the folder there.
       const bool is_elsewhere =
           !volume.HostPath().is_null() && part->empty() && place->path != volume.HostPath()["path"].AsString();
-      if (is_elsewhere)
-        config.mounts.push_back(
-            {std::string(mount.Name()), *place, place->path, *part, read_only, PropagationOf(mount)});
+      added.container_path = place->path;
+      if (is_elsewhere) config.mounts.push_back(std::move(added));
     }
   }
   return Status::Ok();
@@ -144,6 +146,24 @@ Security SecurityOf(const PodView& pod, const ContainerView& container, const No
 
 }  // namespace
 
+bool WantsRecursiveReadOnly(const Value& mount) {
+  const std::string_view mode = VolumeMountView(mount).RecursiveReadOnly();
+  return VolumeMountView(mount).ReadOnly() && (mode == "Enabled" || mode == "IfPossible");
+}
+
+// Source: kubernetes pkg/kubelet/kubelet_pods.go, resolveRecursiveReadOnly.
+Result<ContainerConfig> WithoutRecursiveReadOnly(ContainerConfig config, const Value& container) {
+  const ContainerView spec(container);
+  for (VolumeMountView mount : spec.VolumeMounts()) {
+    if (mount.RecursiveReadOnly() != "Enabled") continue;
+    return Status(Code::kInvalidArgument,
+                  "failed to resolve recursive read-only mode: volume " + Quote(mount.Name()) +
+                      " requested recursive read-only mode, but it is not supported by the runtime");
+  }
+  for (Mount& mount : config.mounts) mount.recursive_read_only = false;
+  return Result<ContainerConfig>(std::move(config));
+}
+
 Resources ResourcesOf(const Value& pod, const Value& container, const NodeFacts& node) {
   Resources resources = CgroupSettingsOf(WithInheritedLimits(pod, container));
   resources.oom_score_adjustment = OomScoreAdjustmentOf(pod, container, node.memory_bytes);
@@ -182,6 +202,17 @@ Result<ContainerConfig> ContainerConfigOf(const Value& pod, const Value& contain
 std::string FullNameOf(const Value& pod) {
   const PodView view(pod);
   return std::string(view.Name()) + "_" + std::string(view.Namespace()) + "(" + std::string(view.Uid()) + ")";
+}
+
+// Source: kubernetes pkg/kubelet/container/ref.go, GenerateContainerRef.
+Value ContainerInEvents(const Value& pod, std::string_view container) {
+  for (std::string_view list : kContainerLists) {
+    for (ContainerView spec : pod["spec"][list].items()) {
+      if (spec.Name() == container)
+        return pod.With("fieldPath", "spec." + std::string(list) + "{" + std::string(container) + "}");
+    }
+  }
+  return pod;
 }
 
 std::string HostnameOf(const Value& pod) {

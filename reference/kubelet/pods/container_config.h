@@ -11,10 +11,18 @@ namespace kp::kubelet {
 Result<ContainerConfig> ContainerConfigOf(const api::Value& pod, const api::Value& container, const PodSources& sources,
                                           const NodeFacts& node);
 
+// Whether a volumeMount has recursiveReadOnly Enabled or IfPossible.
+bool WantsRecursiveReadOnly(const api::Value& mount);
+// The configuration for a runtime without recursive read-only mounts. It is an error if `container` requires one.
+Result<ContainerConfig> WithoutRecursiveReadOnly(ContainerConfig config, const api::Value& container);
+
 Resources ResourcesOf(const api::Value& pod, const api::Value& container, const NodeFacts& node);
 
 // "name_namespace(uid)", as events and messages tell a pod.
 std::string FullNameOf(const api::Value& pod);
+
+// The subject of an event about one of the pod's containers: the pod, with a fieldPath such as "spec.containers{web}".
+api::Value ContainerInEvents(const api::Value& pod, std::string_view container);
 
 // spec.hostname, or the pod's name as far as a host name may be long.
 std::string HostnameOf(const api::Value& pod);

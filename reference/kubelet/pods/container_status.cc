@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "reference/api/views/volume.h"
+#include "reference/kubelet/pods/container_config.h"
 #include "reference/kubelet/pods/container_lists.h"
 
 namespace kp::kubelet {
@@ -74,13 +75,12 @@ std::string ImageIdOf(const PodWorker& worker, const ContainerView& spec, const 
   return std::string(spec.Image());
 }
 
-Value MountStatuses(const ContainerView& spec) {
+Value MountStatuses(const PodState& pod, const ContainerView& spec) {
   std::vector<Value> mounts;
   for (VolumeMountView mount : spec.VolumeMounts()) {
     Value status = Obj({{"name", mount.Name()}, {"mountPath", mount.MountPath()}});
     if (mount.ReadOnly()) {
-      const std::string_view recursive = mount.RecursiveReadOnly();
-      const bool all = recursive == "Enabled" || recursive == "IfPossible";
+      const bool all = pod.has_recursive_read_only && WantsRecursiveReadOnly(mount.value());
       status = status.With("readOnly", true).With("recursiveReadOnly", all ? "Enabled" : "Disabled");
     }
     mounts.push_back(status);
@@ -107,7 +107,7 @@ Value ContainerStatusOf(const PodWorker& worker, const ContainerView& container)
                       {"started", state.started},
                       {"restartCount", RestartCountOf(state, now)},
                       {"state", now}});
-  if (!container.VolumeMounts().empty()) status = status.With("volumeMounts", MountStatuses(container));
+  if (!container.VolumeMounts().empty()) status = status.With("volumeMounts", MountStatuses(worker.state(), container));
   if (!state.id.empty()) {
     const bool resizes = state.phase == Phase::kRunning && state.actual_resources;
     Value resources = resizes ? *state.actual_resources : container.Resources();

@@ -40,7 +40,7 @@ void StopContainer(const ContainerView& container, ContainerState& state, Time b
   Duration grace = std::max(*state.stop_by - turn.clock.now, Duration(0));
   const Value& hook = container.PreStop();
   if (first) {
-    turn.Do(Action::Normal("Killing", why.empty() ? "Stopping container " + name : why));
+    turn.Do(Action::Normal("Killing", why.empty() ? "Stopping container " + name : why).About(name));
     if (!hook.is_null() && grace > Duration(0)) {
       state.in_pre_stop = true;
       turn.Do(Action::PreStop(name));

@@ -6,6 +6,7 @@
 #include "reference/api/views/pod.h"
 #include "reference/api/views/volume.h"
 #include "reference/base/strings.h"
+#include "reference/kubelet/pods/hosts_file.h"
 #include "reference/kubelet/sources/static_pod.h"
 #include "reference/kubelet/volumes/volume_places.h"
 
@@ -56,6 +57,7 @@ DiskParts DiskPartsOf(const Value& object, const std::map<std::string, std::stri
     const bool on_disk = !volume.EmptyDir().is_null() && volume.EmptyDir()["medium"].empty();
     if (on_disk || !volume.ConfigMap().is_null()) parts.volumes.emplace_back(volume.Name());
   }
+  parts.volumes.emplace_back(kHostsVolume);
   return parts;
 }
 

@@ -33,7 +33,7 @@ TEST(DiskLimits, OfContainersAndVolumesAreWatched) {
 TEST(DiskLimits, WhatLiesInMemoryIsNotMeasured) {
   const DiskParts parts = DiskPartsOf(LimitedPod(), {{"a", "id"}});
   EXPECT_EQ(parts.pod_uid, "u");
-  EXPECT_THAT(parts.volumes, ElementsAre("scratch", "files"));
+  EXPECT_THAT(parts.volumes, ElementsAre("scratch", "files", "pod.hosts"));
   EXPECT_EQ(parts.containers.at("a"), "id");
 }
 

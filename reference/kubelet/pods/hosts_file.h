@@ -8,6 +8,9 @@
 
 namespace kp::kubelet {
 
+// The volume that holds the file. No volume of a pod can have this name.
+inline constexpr char kHostsVolume[] = "pod.hosts";
+
 // On the node's network the names are those of `node_file`, the text of the node's own.
 std::string HostsFileOf(const api::Value& pod, const std::string& ip, const std::string& cluster_domain,
                         std::string_view node_file, const std::string& second_ip = "");

@@ -31,8 +31,13 @@ ImageWay WayToImage(const PodView& pod, const ContainerView& container, bool pre
   return present ? ImageWay::kPresent : ImageWay::kMissing;
 }
 
+Status WhyMissing(const ImageService& images, const std::string& image) {
+  const Status named = images.CheckImageName(image);
+  return named.ok() ? Status(Code::kNotFound, "no such image") : named;
+}
+
 PullFailure ExplainPull(const std::string& image, const Status& status, ImageWay way) {
-  if (way != ImageWay::kPull) {
+  if (way != ImageWay::kPull && status.code() != Code::kInvalidArgument) {
     const std::string words = "Container image " + Quote(image) + " is not present with pull policy of Never";
     return {"ErrImageNeverPull", words, "ErrImageNeverPull: " + words};
   }

@@ -5,6 +5,7 @@
 
 #include "reference/api/views/pod.h"
 #include "reference/base/status.h"
+#include "reference/kubelet/runtime/images.h"
 
 namespace kp::kubelet {
 
@@ -27,5 +28,8 @@ struct PullFailure {
   std::string waiting;  // for the container's status: "ErrImagePull: ..."
 };
 PullFailure ExplainPull(const std::string& image, const Status& status, ImageWay way);
+
+// The error for an image that the node lacks and may not pull. It is kInvalidArgument if the name is malformed.
+Status WhyMissing(const ImageService& images, const std::string& image);
 
 }  // namespace kp::kubelet

@@ -91,14 +91,16 @@ class Conditions {
   Conditions(api::View<Value> before, int64_t generation, WallTime now)
       : before_(before), generation_(generation), now_(now) {}
 
-  void Put(std::string_view type, const Verdict& verdict) {
+  void Put(std::string_view type, const Verdict& verdict) { Put(type, verdict, generation_); }
+
+  void Put(std::string_view type, const Verdict& verdict, int64_t generation) {
     const auto same_type = [type](const Value& old) { return old["type"].AsString() == type; };
     const Value* last = std::ranges::find_if(before_, same_type);
-    if (last != before_.end() && IsUpToDate(*last, verdict)) return own_.push_back(*last);
+    if (last != before_.end() && IsUpToDate(*last, verdict, generation)) return own_.push_back(*last);
     Value condition = Obj({{"type", type}, {"status", verdict.holds ? "True" : "False"}});
     if (!verdict.reason.empty()) condition = condition.With("reason", verdict.reason);
     if (!verdict.message.empty()) condition = condition.With("message", verdict.message);
-    if (generation_ > 0) condition = condition.With("observedGeneration", generation_);
+    if (generation > 0) condition = condition.With("observedGeneration", generation);
     Value since = FormatRfc3339(now_);
     for (const Value& old : before_) {
       if (old["type"].AsString() == type && old["status"] == condition["status"]) since = old["lastTransitionTime"];
@@ -121,12 +123,12 @@ class Conditions {
 
  private:
   // Most conditions stay as Put has made them before.
-  bool IsUpToDate(const Value& old, const Verdict& verdict) const {
-    const size_t fields = size_t{3} + !verdict.reason.empty() + !verdict.message.empty() + (generation_ > 0);
+  static bool IsUpToDate(const Value& old, const Verdict& verdict, int64_t generation) {
+    const size_t fields = size_t{3} + !verdict.reason.empty() + !verdict.message.empty() + (generation > 0);
     return old.size() == fields && old.Has("lastTransitionTime") &&
            old["status"].AsString() == (verdict.holds ? "True" : "False") &&
            old["reason"].AsString() == verdict.reason && old["message"].AsString() == verdict.message &&
-           old["observedGeneration"].AsInt() == generation_;
+           old["observedGeneration"].AsInt() == generation;
   }
 
   api::View<Value> before_;
@@ -153,7 +155,8 @@ Value PodConditions(const PodWorker& worker, const std::string& phase, Init init
   const PodState& state = worker.state();
   Conditions conditions(worker.view().Conditions(), worker.view().Generation(), now);
   const Verdict containers = ContainersReady(worker, phase);
-  conditions.Put("PodReadyToStartContainers", {state.sandbox == PodState::SandboxPhase::kReady, "", ""});
+  conditions.Put("PodReadyToStartContainers",
+                 {state.sandbox == PodState::SandboxPhase::kReady && !state.awaits_volumes, "", ""});
   conditions.Put("Initialized", Initialized(worker, init, phase));
   conditions.Put("Ready", Ready(worker, containers));
   conditions.Put("ContainersReady", containers);
@@ -163,7 +166,7 @@ Value PodConditions(const PodWorker& worker, const std::string& phase, Init init
   if (state.resize_trouble)
     conditions.Put(kResizePending, {true, state.resize_trouble->reason, state.resize_trouble->message});
   if (const auto& resize = state.resize_progress)
-    conditions.Put(kResizeInProgress, {true, resize->error.empty() ? "" : "Error", resize->error});
+    conditions.Put(kResizeInProgress, {true, resize->error.empty() ? "" : "Error", resize->error}, resize->generation);
   if (state.disrupted) conditions.Put(kDisrupted, {true, kEndedByKubelet, state.final_message.str()});
   return conditions.All();
 }

@@ -95,8 +95,9 @@ struct ResizeTrouble {
 
 // A resize that the node has accepted, but not yet applied to all cgroups.
 struct ResizeProgress {
-  api::Value totals;  // of the pod before it
-  std::string error;  // of the last attempt
+  api::Value totals;       // of the pod before it
+  std::string error;       // of the last attempt
+  int64_t generation = 0;  // of the pod when the node accepted it
 };
 
 struct PodState {
@@ -114,7 +115,9 @@ struct PodState {
   std::optional<Time> stop_deadline;                                // when SIGKILL follows
   Boxed<ResizeTrouble> resize_trouble;
   Boxed<ResizeProgress> resize_progress;
-  bool holds_devices = false;  // drivers have to take some back before the pod has ended
+  bool awaits_volumes = false;          // they have never been set up, so the sandbox is not reported yet
+  bool has_recursive_read_only = true;  // the runtime supports such mounts for this pod
+  bool holds_devices = false;           // drivers have to take some back before the pod has ended
   // Decided for good: "Failed" by deadline or eviction, with why.
   BoxedString final_reason;
   BoxedString final_message;

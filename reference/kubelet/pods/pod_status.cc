@@ -110,7 +110,7 @@ Value PodStatusOf(const PodWorker& worker, const std::string& host_ip, WallTime 
   Value status = before.With("phase", phase).With("conditions", conditions);
   const std::vector<std::string> host_ips = BothIps(host_ip, second_host_ip);
   status = status.With("hostIP", host_ip).With("hostIPs", IpList(host_ips));
-  status = WithPodIps(status, PodIpsOf(worker, host_ips));
+  if (!state.awaits_volumes) status = WithPodIps(status, PodIpsOf(worker, host_ips));
   if (const int64_t seen = worker.view().Generation(); seen > 0) status = status.With("observedGeneration", seen);
   if (!status.Has("startTime")) status = status.With("startTime", FormatRfc3339(now));
   if (!state.final_reason.empty() && !held) {

@@ -165,6 +165,11 @@ void PodWorker::Pull(const ContainerView& spec, ContainerState& state, Turn& tur
   turn.Do(Action::Pull(std::string(spec.Name())));
 }
 
+void PodWorker::OnMounted(const std::string& container) {
+  At(container).mount_backoff = Duration(0);
+  state_.awaits_volumes = false;
+}
+
 void PodWorker::OnMountFailed(const std::string& container, const Clock& clock) {
   if (At(container).phase == Phase::kPulling) RetryVolumes(At(container), clock);
 }
@@ -174,6 +179,7 @@ void PodWorker::OnPulled(const std::string& container) {
 }
 
 void PodWorker::OnNotCreated(const std::string& container, const std::string& why, const Clock& clock) {
+  state_.awaits_volumes = false;  // the image of a volume is pulled after the sandbox is reported
   const Phase phase = At(container).phase;
   if (phase == Phase::kPulling || phase == Phase::kPulled || phase == Phase::kStarting)
     RetryCreation(At(container), why, clock);
@@ -188,8 +194,8 @@ void PodWorker::DrivePull(const ContainerView& spec, ContainerState& state, Turn
     const std::string words = "Back-off pulling image " + Quote(spec.Image());
     state.waiting_reason = "ImagePullBackOff";
     state.waiting_message = words + ": ErrImagePull: " + state.waiting_message.str();
-    turn.Do(Action::Normal("BackOff", words));
-    turn.Do(Action::Warning("Failed", "Error: ImagePullBackOff"));
+    turn.Do(Action::Normal("BackOff", words).About(spec.Name()));
+    turn.Do(Action::Warning("Failed", "Error: ImagePullBackOff").About(spec.Name()));
   }
   turn.WakeAt(state.retry_at);
 }

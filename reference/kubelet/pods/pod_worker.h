@@ -38,7 +38,7 @@ class PodWorker {
   void OnSandbox(const Sandbox& sandbox);
   void OnSandboxFailed(const Clock& clock);
   // The container's volumes are there; its image is next.
-  void OnMounted(const std::string& container) { At(container).mount_backoff = Duration(0); }
+  void OnMounted(const std::string& container);
   void OnMountFailed(const std::string& container, const Clock& clock);
   void OnPulled(const std::string& container);
   // It cannot be created yet, and is tried again later. `why`: "ErrImagePull: not found".
@@ -80,6 +80,10 @@ class PodWorker {
 
   void SetUser(const std::string& container, const std::optional<ContainerUser>& user);
   void SetDevices(const std::string& container, api::Value status) { At(container).devices = std::move(status); }
+  void SetRecursiveReadOnly(bool supported) { state_.has_recursive_read_only = supported; }
+  // Upstream creates the sandbox after it has mounted the volumes. Here some volumes need the sandbox, so the status
+  // omits the sandbox until the first container has its volumes.
+  void AwaitVolumes() { state_.awaits_volumes = true; }
   // From before its drivers are asked for any until they have taken all back.
   void SetHoldsDevices(bool holds) { state_.holds_devices = holds; }
 

@@ -65,7 +65,8 @@ void PodWorker::DriveRestart(const ContainerView& spec, ContainerState& state, T
   if (turn.clock.now < state.retry_at && state.tried_image == spec.Image()) {
     if (!std::exchange(state.wait_told, true)) {
       turn.Do(Action::Warning("BackOff", "Back-off restarting failed container " + std::string(spec.Name()) +
-                                             " in pod " + FullNameOf(pod())));
+                                             " in pod " + FullNameOf(pod()))
+                  .About(spec.Name()));
     }
     return turn.WakeAt(state.retry_at);
   }
@@ -97,7 +98,7 @@ bool PodWorker::ClearForRestart(Turn& turn) {
       cleared &= state.phase != Phase::kPulling && state.phase != Phase::kStarting && state.phase != Phase::kRunning;
       if (state.phase != Phase::kRunning || state.kill_sent) continue;
       state.kill_sent = true;
-      turn.Do(Action::Normal("Killing", "killing"));
+      turn.Do(Action::Normal("Killing", "killing").About(spec.Name()));
       turn.Do(Action::Stop(std::string(spec.Name()), Duration(0)));
     }
   }

@@ -104,6 +104,7 @@ void AdoptPod(const PodView& pod, const FoundPod& found, PodState& state) {
   state.sandbox_id = found.sandbox.id;
   state.ip = found.sandbox.ip;
   state.second_ip = found.sandbox.second_ip;
+  if (!found.containers.empty()) state.awaits_volumes = false;
   for (const FoundContainer& each : found.containers) {
     const auto at = state.containers.find(each.name);
     if (at == state.containers.end()) continue;

@@ -17,6 +17,7 @@ namespace {
 
 // Source: kubernetes pkg/kubelet/lifecycle/handlers.go.
 std::string ExplainHook(const Value& pod, const std::string& container, const Value& hook, const Status& status) {
+  if (hook.Has("tcpSocket")) return status.message();
   std::vector<std::string> command;
   for (const Value& word : hook["exec"]["command"].items()) command.push_back(word.str());
   const std::string what = hook.Has("exec")      ? "Exec lifecycle hook ([" + Join(command, " ") + "])"
@@ -52,12 +53,19 @@ void ContainerHandlers::RunHook(const std::string& container, Hook hook) {
     const std::string error = status.ok() ? "" : ExplainHook(worker.pod(), container, handler, status);
     // What it said may be secret, and events are for everybody.
     const std::string kind = post_start ? "PostStart" : "PreStop";
-    if (!error.empty()) pod_.kubelet.events.Warning(worker.pod(), "Failed" + kind + "Hook", kind + "Hook failed");
+    if (!error.empty())
+      pod_.kubelet.events.Warning(ContainerInEvents(worker.pod(), container), "Failed" + kind + "Hook",
+                                  kind + "Hook failed");
     // The next run has a hook of its own.
     if (worker.state().containers.at(container).id != id) return;
     post_start ? worker.OnPostStart(container, error) : worker.OnPreStop(container);
     pod_.look_again();
   });
+  // The API accepts this action in a hook, but no kubelet runs it.
+  if (handler.Has("tcpSocket")) {
+    const Status invalid(Code::kInvalidArgument, "cannot run handler: invalid handler: tcpSocket");
+    return pod_.kubelet.env.Post([ended, invalid]() mutable { ended(invalid); });
+  }
   Adapt(spec, handler,
         [this, id, ended](const Value& fitting) { pod_.kubelet.runtime.containers().RunHook(id, fitting, ended); });
 }
@@ -81,17 +89,19 @@ void ContainerHandlers::Probe(const std::string& container, const std::string& k
 void ContainerHandlers::OnProbed(const std::string& container, const std::string& kind, const ProbeResult& result) {
   PodWorker& worker = pod_.worker;
   PodEvents& events = pod_.kubelet.events;
-  const std::string name = kind == "readinessProbe"  ? "Readiness probe "
-                           : kind == "livenessProbe" ? "Liveness probe "
-                                                     : "Startup probe ";
+  const char* type = kind == "readinessProbe" ? "Readiness" : kind == "livenessProbe" ? "Liveness" : "Startup";
+  const auto warn = [&](const char* reason, const std::string& what) {
+    events.Warning(ContainerInEvents(worker.pod(), container), reason, std::string(type) + " probe " + what);
+  };
   const std::string& why = result.status.message();
   const bool passed = result.status.ok();
   if (result.unmade) {
-    events.Warning(worker.pod(), "Unhealthy", name + "errored and resulted in unknown state: " + why);
+    warn("Unhealthy", "errored and resulted in unknown state: " + why);
   } else if (!passed) {
-    events.Warning(worker.pod(), "Unhealthy", name + "failed: " + why);
+    warn("Unhealthy", "failed: " + why);
   }
-  if (!result.warning.empty()) events.Warning(worker.pod(), "ProbeWarning", name + "warning: " + result.warning);
+  if (!result.warning.empty()) warn("ProbeWarning", "warning: " + result.warning);
+  ++probe_counts_[{container, type, result.unmade ? "unknown" : passed ? "successful" : "failed"}];
   worker.OnProbe(container, kind,
                  result.unmade ? ProbeOutcome::kUnknown
                  : passed      ? ProbeOutcome::kPassed

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
+#include <tuple>
 
 #include "reference/kubelet/runner/pod_context.h"
 
@@ -10,12 +12,16 @@ namespace kp::kubelet {
 
 enum class Hook : unsigned char { kPostStart, kPreStop };
 
+// The number of probes by container, type ("Liveness") and result ("successful"), as the metric labels them.
+using ProbeCounts = std::map<std::tuple<std::string, std::string_view, std::string_view>, int64_t>;
+
 class ContainerHandlers {
  public:
   explicit ContainerHandlers(const PodContext& pod) : pod_(pod) {}
   void RunHook(const std::string& container, Hook hook);
   // `kind` is "livenessProbe" ...
   void Probe(const std::string& container, const std::string& kind);
+  const ProbeCounts& probe_counts() const { return probe_counts_; }
 
  private:
   // Calls `use` with the handler or probe, for a stand-in as that passes it.
@@ -24,6 +30,7 @@ class ContainerHandlers {
   void OnProbed(const std::string& container, const std::string& kind, const ProbeResult& result);
 
   const PodContext& pod_;
+  ProbeCounts probe_counts_;
   Alive alive_;
 };
 

@@ -87,12 +87,15 @@ void ContainerStarter::OnMounted(const std::string& container, const Result<PodS
 
 void ContainerStarter::Prepare(const std::string& container, const PodSources& sources) {
   const Context& kubelet = pod_.kubelet;
+  if (pod_.worker.state().awaits_volumes) pod_.look_again();  // the status shows the sandbox from now on
   pod_.worker.OnMounted(container);
   // Its status is written later.
   const std::vector<std::string> ips = PodIpsOf(pod_.worker, BothIps(kubelet.node.ip, kubelet.node.second_ip));
   const Value pod = pod_.worker.pod().With("status", WithPodIps(pod_.worker.pod()["status"], ips));
   const ContainerView spec = pod_.worker.SpecOf(container);
   auto config = ContainerConfigOf(pod, spec.value(), volumes_.WithVolumeFiles(spec, sources), kubelet.node);
+  if (config.ok() && !pod_.worker.state().has_recursive_read_only)
+    config = WithoutRecursiveReadOnly(std::move(*config), spec.value());
   const Status hosts = config.ok() ? volumes_.AddHosts(*config) : Status();
   if (!hosts.ok()) kubelet.Log(runtime::Severity::kError, "pod " + pod_.uid + ": " + hosts.message());
   // The image comes first, as upstream: what is wrong with the rest is reported once it is there.
@@ -120,9 +123,11 @@ void ContainerStarter::GetImage(const std::string& container, bool present) {
     return kubelet.runtime.images().PullImage(
         image.name, {}, alive_.Wrap([this, container](const Status&) { GetImage(container, true); }));
   }
-  if (image.way == ImageWay::kMissing) return OnImage(container, image, Status(Code::kNotFound, "no such image"));
+  if (image.way == ImageWay::kMissing)
+    return OnImage(container, image, WhyMissing(kubelet.runtime.images(), image.name));
   if (image.way != ImageWay::kPull) return OnImage(container, image, Status::Ok());
-  kubelet.events.Normal(pod_.worker.pod(), "Pulling", "Pulling image " + Quote(image.name));
+  kubelet.events.Normal(ContainerInEvents(pod_.worker.pod(), container), "Pulling",
+                        "Pulling image " + Quote(image.name));
   kubelet.runtime.images().PullImage(
       image.name, config.logins,
       alive_.Wrap([this, container, image](const Status& status) { OnImage(container, image, status); }));
@@ -130,11 +135,11 @@ void ContainerStarter::GetImage(const std::string& container, bool present) {
 
 void ContainerStarter::OnImage(const std::string& container, const Image& image, const Status& status) {
   const Context& kubelet = pod_.kubelet;
-  const Value& pod = pod_.worker.pod();
+  const Value about = ContainerInEvents(pod_.worker.pod(), container);
   if (!status.ok()) {
     const PullFailure failure = ExplainPull(image.name, status, image.way);
-    kubelet.events.Warning(pod, failure.reason, failure.message);
-    kubelet.events.Warning(pod, "Failed", "Error: " + failure.waiting.substr(0, failure.waiting.find(':')));
+    kubelet.events.Warning(about, failure.reason, failure.message);
+    kubelet.events.Warning(about, "Failed", "Error: " + failure.waiting.substr(0, failure.waiting.find(':')));
     if (image.way == ImageWay::kPull) ReportMissingLogins(prepared_.at(container).missing_logins);
     pod_.worker.OnNotCreated(container, failure.waiting, kubelet.Now());
     return pod_.look_again();
@@ -142,7 +147,7 @@ void ContainerStarter::OnImage(const std::string& container, const Image& image,
   const std::string name = Quote(image.name);
   const bool pulled = image.way == ImageWay::kPull;
   kubelet.events.Normal(
-      pod, "Pulled",
+      about, "Pulled",
       image.way == ImageWay::kStandIn ? "Container image " + name + " is not on this machine: a stand-in replaces it"
       : pulled ? "Successfully pulled image " + name + " in " + FormatDuration(kubelet.env.Now() - image.began)
                : "Container image " + name + " already present on machine");
@@ -194,21 +199,22 @@ void ContainerStarter::OnStarted(const std::string& container, const Result<std:
   const Code code = id.status().code();
   if (code == Code::kInvalidArgument) return Postpone(container, "CreateContainerConfigError", id.status());
   if (code == Code::kFailedPrecondition) return Postpone(container, "CreateContainerError", id.status());
+  const Value about = ContainerInEvents(worker.pod(), container);
   if (id.ok()) {
     worker.OnStarted(container, *id, kubelet.runtime.containers().ImageOf(*id), kubelet.Now());
     worker.SetUser(container, kubelet.runtime.containers().UserOf(*id));
-    kubelet.events.Normal(worker.pod(), "Created", "Created container: " + container);
-    kubelet.events.Normal(worker.pod(), "Started", "Started container " + container);
+    kubelet.events.Normal(about, "Created", "Created container: " + container);
+    kubelet.events.Normal(about, "Started", "Started container " + container);
   } else {
     worker.OnStartFailed(container, id.status().message(), kubelet.Now());
-    kubelet.events.Warning(worker.pod(), "Failed", "Error: " + id.status().message());
+    kubelet.events.Warning(about, "Failed", "Error: " + id.status().message());
   }
   pod_.look_again();
 }
 
 void ContainerStarter::Postpone(const std::string& container, const std::string& reason, const Status& status) {
   const std::string why = ExplainConfig(pod_.worker.pod(), container, status);
-  pod_.kubelet.events.Warning(pod_.worker.pod(), "Failed", "Error: " + why);
+  pod_.kubelet.events.Warning(ContainerInEvents(pod_.worker.pod(), container), "Failed", "Error: " + why);
   pod_.worker.OnNotCreated(container, reason + ": " + why, pod_.kubelet.Now());
   pod_.look_again();
 }

@@ -37,6 +37,15 @@ class ContainerStarterTest : public testing::Test, protected KubeletStage {
     for (const api::Member& member : more.members()) container = container.With(member.key.text(), member.value);
     return pod.With({"spec", "containers"}, Arr({container}));
   }
+  static Value PodWithRecursiveMount(const char* mode) {
+    const Value mount = Obj({{"name", "v"}, {"mountPath", "/v"}, {"readOnly", true}, {"recursiveReadOnly", mode}});
+    return PodWith(Obj({{"volumeMounts", Arr({mount})}}))
+        .With({"spec", "volumes"}, Arr({Obj({{"name", "v"}, {"emptyDir", Value::EmptyObject()}})}));
+  }
+  std::string ReportedRecursiveMode() {
+    return Get(kPods, "p")["status"]["containerStatuses"][0]["volumeMounts"][0]["recursiveReadOnly"].str();
+  }
+  bool HasRecursiveMount() { return std::ranges::any_of(runtime.containers.at(0).mounts, &Mount::recursive_read_only); }
   std::string IdOfContainer() {
     return Get(kPods, "p")["status"]["containerStatuses"][0]["containerID"].str().substr(12);
   }
@@ -330,6 +339,32 @@ TEST_F(ContainerStarterTest, AProbeOfTheRunBeforeSaysNothingOfTheNext) {
   Pass(1s);
   EXPECT_THAT(runtime.calls, testing::Not(Contains(StartsWith("stop "))));
   runtime.on_probe = nullptr;
+}
+
+TEST_F(ContainerStarterTest, AMountIsRecursivelyReadOnlyIfTheRuntimeSupportsIt) {
+  Add(kPods, PodWithRecursiveMount("IfPossible"));
+  ASSERT_TRUE(BecomesReady());
+  EXPECT_TRUE(HasRecursiveMount());
+  EXPECT_EQ(ReportedRecursiveMode(), "Enabled");
+}
+
+TEST_F(ContainerStarterTest, AnOptionalRecursiveMountIsDisabledWithoutSupport) {
+  runtime.has_recursive_read_only = false;
+  Add(kPods, PodWithRecursiveMount("IfPossible"));
+  ASSERT_TRUE(BecomesReady());
+  EXPECT_FALSE(HasRecursiveMount());
+  EXPECT_EQ(ReportedRecursiveMode(), "Disabled");
+}
+
+TEST_F(ContainerStarterTest, ARequiredRecursiveMountFailsWithoutSupport) {
+  runtime.has_recursive_read_only = false;
+  Add(kPods, PodWithRecursiveMount("Enabled"));
+  EXPECT_TRUE(Until([this] {
+    return Get(kPods, "p")["status"]["containerStatuses"][0]["state"]["waiting"]["reason"].str() ==
+           "CreateContainerConfigError";
+  }));
+  EXPECT_THAT(runtime.containers, IsEmpty());
+  EXPECT_EQ(ReportedRecursiveMode(), "Disabled");
 }
 
 }  // namespace

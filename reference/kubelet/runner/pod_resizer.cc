@@ -103,7 +103,7 @@ void PodResizer::Allocate() {
   worker.SetPod(WithResourcesOf(before, std::exchange(pending_, Value())));
   const auto& unfinished = worker.state().resize_progress;
   const Value totals = unfinished ? unfinished->totals : TotalsOf(before);
-  worker.SetResizeProgress(ResizeProgress{totals, ""});
+  worker.SetResizeProgress(ResizeProgress{totals, "", worker.view().Generation()});
   widest_ = Wider(widest_ ? *widest_ : CgroupSettingsOf(totals), CgroupSettingsOf(TotalsOf(worker.pod())));
   refusals_ = 0;
   for (const char* list : {"initContainers", "containers"}) {
@@ -210,7 +210,7 @@ void PodResizer::Fail(const std::string& why) {
   PodWorker& worker = pod_.worker;
   const ResizeProgress progress = *worker.state().resize_progress;
   if (progress.error != why) pod_.kubelet.events.Warning(worker.pod(), "ResizeError", "Pod resize error: " + why);
-  worker.SetResizeProgress(ResizeProgress{progress.totals, why});
+  worker.SetResizeProgress(ResizeProgress{progress.totals, why, progress.generation});
   retry_.Start(kRetryPeriod, [this] { ApplyAll(); });
   pod_.look_again();
 }

@@ -5,6 +5,7 @@
 
 #include "reference/client/resources.h"
 #include "reference/kubelet/devices/device_claims.h"
+#include "reference/kubelet/pods/container_config.h"
 #include "reference/kubelet/pods/pod_status.h"
 #include "reference/kubelet/pods/recovered_state.h"
 #include "reference/kubelet/volumes/volume_places.h"
@@ -37,6 +38,8 @@ PodRunner::PodRunner(const Context& context, PodOwner& owner, const Value& pod)
       handlers_(pod_),
       resizer_(pod_),
       disk_(pod_) {
+  if (pod["status"]["podIP"].empty()) worker_.AwaitVolumes();
+  worker_.SetRecursiveReadOnly(context.runtime.containers().HasRecursiveReadOnly(""));
   resizer_.Resume(pod);
   LookAgain();
 }
@@ -47,6 +50,7 @@ bool PodRunner::NeedsRoom() const {
 
 void PodRunner::Adopt(const FoundPod& found) {
   worker_.Adopt(found);
+  worker_.SetRecursiveReadOnly(context_.runtime.containers().HasRecursiveReadOnly(found.sandbox.id));
   for (const auto& [name, container] : worker_.state().containers)
     worker_.SetUser(name, context_.runtime.containers().UserOf(container.id));
   worker_.SetHoldsDevices(context_.devices.IsUsedBy(pod_.uid));
@@ -148,9 +152,11 @@ void PodRunner::Perform(const Action& action) {
     case Action::Kind::kStop:
       return context_.runtime.containers().StopContainer(worker_.state().containers.at(action.container).id,
                                                          action.grace);
-    case Action::Kind::kEvent:
-      if (action.type == "Normal") return context_.events.Normal(worker_.pod(), action.reason, action.message);
-      return context_.events.Warning(worker_.pod(), action.reason, action.message);
+    case Action::Kind::kEvent: {
+      const Value about = ContainerInEvents(worker_.pod(), action.container);
+      if (action.type == "Normal") return context_.events.Normal(about, action.reason, action.message);
+      return context_.events.Warning(about, action.reason, action.message);
+    }
     case Action::Kind::kFinish: stage_ = stage_ == Stage::kGone ? Stage::kOver : Stage::kFinished; return;
   }
 }

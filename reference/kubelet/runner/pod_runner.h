@@ -42,6 +42,7 @@ class PodRunner {
   // Returns false if it is none of the pod's containers.
   bool OnExit(const ContainerExit& exit);
   void OnSandboxLost(const std::string& id);
+  const ProbeCounts& probe_counts() const { return handlers_.probe_counts(); }
   void RefreshVolumes() { volumes_.Refresh(); }
   const std::vector<MeteredVolume>& metered_volumes() const { return volumes_.metered(); }
 

@@ -65,6 +65,7 @@ void PodSandbox::Isolate(const Result<Sandbox>& sandbox) {
 void PodSandbox::OnAnswer(const Result<Sandbox>& sandbox) {
   if (sandbox.ok()) {
     pod_.worker.OnSandbox(*sandbox);
+    pod_.worker.SetRecursiveReadOnly(pod_.kubelet.runtime.containers().HasRecursiveReadOnly(sandbox->id));
     const Status limited =
         pod_.kubelet.runtime.containers().LimitSandbox(sandbox->id, CgroupSettingsOf(TotalsOf(pod_.worker.pod())));
     // The node itself may run with less CPU time than the sum of the limits, which cgroup v1 then refuses.

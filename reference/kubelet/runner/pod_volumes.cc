@@ -18,8 +18,6 @@ using api::Value;
 namespace {
 
 constexpr Duration kReadRetry = 1s;
-// No name that a volume of a pod may have.
-constexpr char kHostsVolume[] = "pod.hosts";
 // As upstream: a token is replaced when 80 % of its life is over, and after a day.
 constexpr int64_t kMostTokenUse = 24 * 3600;
 constexpr unsigned kReadableByGroup = 0440;

@@ -50,7 +50,7 @@ void VolumeImages::OnPresence(const std::shared_ptr<Work>& work, bool present) {
         NameOf(image), work->logins,
         alive_.Wrap([this, work, began = kubelet.env.Now()](const Status& status) { OnPulled(work, began, status); }));
   }
-  if (!present) return Fail(work, Status(Code::kNotFound, "no such image"), false);
+  if (!present) return Fail(work, WhyMissing(kubelet.runtime.images(), NameOf(image)), false);
   kubelet.events.Normal(pod_.worker.pod(), "Pulled",
                         "Container image " + Quote(NameOf(image)) + " already present on machine");
   work->images.pop_back();

@@ -77,6 +77,7 @@ struct Mount {
   std::string sub_path;  // the part of the volume that is mounted; a device has none
   bool read_only = false;
   Propagation propagation = Propagation::kNone;
+  bool recursive_read_only = false;  // the mounts below it are read-only too
 };
 
 struct Resources {  // 0: no limit
@@ -164,6 +165,7 @@ struct ContainerUsage {
   uint64_t processes = 0;       // with their threads
   uint64_t inactive_bytes = 0;  // of the page cache, beside the working set
   uint64_t rss_bytes = 0;       // anonymous memory
+  uint64_t swap_bytes = 0;
 };
 
 // The identity with which a container's first process started.
@@ -201,6 +203,8 @@ class ContainerService {
   // Whether it follows supplementalGroupsPolicy and reports the users of containers.
   virtual bool ReportsUsers() const { return false; }
   virtual std::optional<ContainerUser> UserOf(const std::string& /*id*/) const { return std::nullopt; }
+  // Whether it follows `recursive_read_only` in this sandbox. For "", the answer is that of the default handler.
+  virtual bool HasRecursiveReadOnly(const std::string& /*sandbox_id*/) const { return false; }
   // Other limits for one that runs.
   virtual void UpdateContainer(const std::string& id, const Resources& resources, Completion<Status> done) = 0;
   // The signal that it stops at, and SIGKILL after `grace`. The exit is reported by OnExit.

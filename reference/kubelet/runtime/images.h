@@ -20,6 +20,8 @@ class ImageService {
  public:
   virtual ~ImageService() = default;
   virtual void HasImage(const std::string& image, Completion<bool> done) = 0;
+  // kInvalidArgument if the name is malformed.
+  virtual Status CheckImageName(const std::string& image) const = 0;
   virtual void ListImages(Completion<std::vector<NodeImage>> done) = 0;
   // `logins` are Docker configurations, which may name the image's registry. kInvalidArgument: no image has such a
   // name.

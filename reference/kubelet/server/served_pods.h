@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "reference/api/api_status.h"
+#include "reference/base/kubernetes_version.h"
 #include "reference/kubelet/runtime.h"
 #include "reference/kubelet/server/log_stream.h"
 
@@ -32,6 +33,10 @@ class ServedPods {
   virtual std::vector<RunningPod> ListRunning() const = 0;
   // The number of containers that have exited since the kubelet's start, by the labels of their metric.
   virtual std::map<std::string, int64_t> CountExits() const { return {}; }
+  // The number of probes of the pods on the node, by the labels of their metric.
+  virtual std::map<std::string, int64_t> CountProbes() const { return {}; }
+  // The minor version of Kubernetes that the node reports.
+  virtual int Release() const { return kNewestRelease; }
   // The objects of all that are on the node.
   virtual std::vector<api::Value> ListPods() const = 0;
   // Of the container's present run or the one before.

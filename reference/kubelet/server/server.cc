@@ -51,7 +51,8 @@ bool IsRunningPods(std::string_view path) { return path == "/runningpods" || pat
 std::vector<std::string> SubresourcesFor(const transport::HttpRequest& request) {
   const std::string& path = request.path;
   if (request.method != "GET") return {};
-  if (path == "/metrics" || path == "/metrics/resource" || path == "/metrics/cadvisor") return {"metrics"};
+  if (path == "/metrics" || path == "/metrics/resource" || path == "/metrics/cadvisor" || path == "/metrics/probes")
+    return {"metrics"};
   if (path == "/stats/summary") return {"stats"};
   if (path == "/healthz") return {"healthz", "proxy"};
   if (path == "/pods" || IsRunningPods(path)) return {"pods", "proxy"};
@@ -193,6 +194,12 @@ std::string Server::Metrics() const {
   add_time_to_live(client_certificate_);
   page.Gauge("kubelet_certificate_manager_server_ttl_seconds", "Time until the serving certificate expires.");
   add_time_to_live(serving_certificate_);
+  // The build does not record its date.
+  page.Gauge("kubernetes_build_info", "The version of Kubernetes; the value is always 1.")
+      .Add(1, metrics::Labels({{"build_date", ""},
+                               {"git_version", KubernetesVersion(pods_.Release())},
+                               {"major", "1"},
+                               {"minor", std::to_string(pods_.Release())}}));
   metrics::AddProcess(page, env_.disk());
   return stats_.Metrics() + page.Take();
 }
@@ -208,6 +215,7 @@ bool Server::SendDocument(const std::string& path, transport::HttpResponder& res
   if (IsRunningPods(path)) return send(kJson, api::ToJson(RunningPodListOf(pods_.ListRunning())));
   if (path == "/stats/summary") return send(kJson, api::ToJson(stats_.Summary()));
   if (path == "/metrics") return send(metrics::kContentType, Metrics());
+  if (path == "/metrics/probes") return send(metrics::kContentType, stats_.ProbeMetrics());
   // The second has the containers' part of the first, and much more upstream.
   if (path == "/metrics/resource" || path == "/metrics/cadvisor")
     return send(metrics::kContentType, stats_.ResourceMetrics());

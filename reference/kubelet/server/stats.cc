@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "reference/base/strings.h"
 #include "reference/kubelet/runtime/served_metrics.h"
 
 namespace kp::kubelet {
@@ -24,6 +25,7 @@ struct Sum {
   uint64_t memory_bytes = 0;
   uint64_t inactive_bytes = 0;
   uint64_t rss_bytes = 0;
+  uint64_t swap_bytes = 0;
 
   void Add(const Sum& other) {
     cpu_nanos += other.cpu_nanos;
@@ -31,11 +33,12 @@ struct Sum {
     memory_bytes += other.memory_bytes;
     inactive_bytes += other.inactive_bytes;
     rss_bytes += other.rss_bytes;
+    swap_bytes += other.swap_bytes;
   }
 };
 
 Sum SumOf(const ContainerUsage& usage, uint64_t nano_cores) {
-  return {usage.cpu_nanos, nano_cores, usage.memory_bytes, usage.inactive_bytes, usage.rss_bytes};
+  return {usage.cpu_nanos, nano_cores, usage.memory_bytes, usage.inactive_bytes, usage.rss_bytes, usage.swap_bytes};
 }
 
 Value Number(uint64_t number) { return static_cast<int64_t>(number); }
@@ -61,6 +64,34 @@ Value UserMetrics(const std::map<std::string, double>& served, const std::string
 }
 
 double InSeconds(uint64_t nanos) { return static_cast<double>(nanos) / 1e9; }
+
+// Of a line such as "SwapTotal:     1024 kB" in /proc/meminfo.
+int64_t BytesOf(std::string_view meminfo, std::string_view name) {
+  for (std::string_view line : Split(meminfo, '\n')) {
+    if (!ConsumePrefix(line, name)) continue;
+    line.remove_prefix(std::min(line.find_first_not_of(' '), line.size()));
+    return 1024 * ParseInt(line.substr(0, line.find(' '))).value_or(0);
+  }
+  return 0;
+}
+
+using Uses = std::vector<std::pair<std::string, Sum>>;  // by labels
+
+void AddSwap(metrics::Page& page, runtime::Disk& disk, const Uses& containers, const Uses& pods) {
+  constexpr size_t kMostBytes = 16 << 10;  // a file in /proc reports no size
+  const auto file = disk.Open("/proc/meminfo", runtime::Disk::OpenMode::kRead);
+  if (!file.ok()) return;
+  const auto text = (*file)->Read(0, kMostBytes);
+  if (!text.ok()) return;
+  const std::string& meminfo = *text;
+  const int64_t total = BytesOf(meminfo, "SwapTotal:");
+  page.Gauge("machine_swap_bytes", "Swap space of the machine.").Add(total);
+  page.Gauge("node_swap_usage_bytes", "Swap space that the machine uses.").Add(total - BytesOf(meminfo, "SwapFree:"));
+  page.Gauge("container_swap_usage_bytes", "Swap space that the container uses.");
+  for (const auto& [labels, use] : containers) page.Add(use.swap_bytes, labels);
+  page.Gauge("pod_swap_usage_bytes", "Swap space that the pod uses.");
+  for (const auto& [labels, use] : pods) page.Add(use.swap_bytes, labels);
+}
 
 }  // namespace
 
@@ -139,7 +170,6 @@ Value Stats::Summary() {
 }
 
 std::string Stats::ResourceMetrics() {
-  using Uses = std::vector<std::pair<std::string, Sum>>;  // by labels
   Uses containers;
   Uses pods;
   std::vector<WallTime> starts;  // of `containers`
@@ -149,7 +179,7 @@ std::string Stats::ResourceMetrics() {
     const std::string of_pod = Labels({{"namespace", each.pod.ns}, {"pod", each.pod.name}});
     Sum pod;
     for (const Measured& container : each.containers) {
-      const Sum use{container.usage.cpu_nanos, 0, container.usage.memory_bytes};
+      const Sum use = SumOf(container.usage, 0);
       containers.emplace_back(Labels({{"container", container.container.name}}) + "," + of_pod, use);
       starts.push_back(container.container.started_at);
       pod.Add(use);
@@ -171,6 +201,15 @@ std::string Stats::ResourceMetrics() {
     page.Add(std::chrono::floor<std::chrono::seconds>(starts[i].time_since_epoch()).count(), containers[i].first);
   add("node", {{"", node}});
   add("pod", pods);
+  // A simulated node has neither programs of its own nor a machine.
+  if (own_) AddSwap(page, env_.disk(), containers, pods);
+  return page.Take();
+}
+
+std::string Stats::ProbeMetrics() const {
+  metrics::Page page;
+  page.Counter("prober_probe_total", "Probes of a container by their type and result.");
+  for (const auto& [labels, count] : pods_.CountProbes()) page.Add(count, labels);
   return page.Take();
 }
 

@@ -25,6 +25,7 @@ class Stats {
 
   api::Value Summary();
   std::string ResourceMetrics();
+  std::string ProbeMetrics() const;
   std::string Metrics() const;
 
  private:

@@ -43,12 +43,16 @@ std::vector<NodeImage> SimImages::List() const {
 
 int64_t SimImages::Bytes() const { return static_cast<int64_t>(since_.size()) * kImageBytes; }
 
+// A registry's name and a tag may have capital letters.
+Status SimImages::CheckName(const std::string& image) {
+  const size_t start = image.find('/') + 1;
+  const std::string path = image.substr(start, image.find_first_of(":@", start) - start);
+  return Lower(path) == path ? Status::Ok() : Status(Code::kInvalidArgument, "invalid reference format");
+}
+
 void SimImages::Pull(const std::string& image, Completion<Status> done) {
   env_.After(kPullTime, alive_.Wrap([this, image, done = std::move(done)] {
-    // A registry's name and a tag may have capital letters.
-    const size_t start = image.find('/') + 1;
-    const std::string path = image.substr(start, image.find_first_of(":@", start) - start);
-    if (Lower(path) != path) return done(Status(Code::kInvalidArgument, "invalid reference format"));
+    if (const Status named = CheckName(image); !named.ok()) return done(named);
     if (image.find("missing") != std::string::npos) return done(Status(Code::kNotFound, image + ": not found"));
     if (!since_.try_emplace(image, env_.Now()).second) return done(Status::Ok());
     Save(done);

@@ -18,6 +18,8 @@ class SimImages {
   // Images outlive the kubelet, in a file of this folder. Without one they do not.
   void KeepIn(const std::string& folder);
 
+  // Rejects only a repository with capital letters.
+  static Status CheckName(const std::string& image);
   bool Has(const std::string& image) const { return since_.contains(image); }
   std::vector<NodeImage> List() const;
   int64_t Bytes() const;

@@ -68,12 +68,15 @@ class SimRuntime : public ContainerRuntime,
   Status LimitSandbox(const std::string& id, const Resources& resources) override;
   void RemoveSandbox(const std::string& id, Completion<Status> done) override;
   void HasImage(const std::string& image, Completion<bool> done) override;
+  Status CheckImageName(const std::string& image) const override { return SimImages::CheckName(image); }
   void ListImages(Completion<std::vector<NodeImage>> done) override;
   void PullImage(const std::string& image, const std::vector<std::string>& logins, Completion<Status> done) override;
   void RemoveUnused(std::function<void()> done) override;
   void StartContainer(const ContainerConfig& config, Completion<Result<std::string>> done) override;
   std::string ImageOf(const std::string& id) const override;
   bool ReportsUsers() const override { return true; }
+  // A simulated volume has no mounts below it.
+  bool HasRecursiveReadOnly(const std::string&) const override { return true; }
   // Images have no content here, so this is known only if the pod names both the user and the group.
   std::optional<ContainerUser> UserOf(const std::string& id) const override;
   void UpdateContainer(const std::string&, const Resources&, Completion<Status> done) override {
