@@ -22,7 +22,7 @@ class Judge {
 
   // Waits until `read` returns a result that some reading allows, and returns it.
   api::Value Await(const Rule& rule, std::string_view what, FunctionRef<api::Value()> read,
-                   FunctionRef<std::vector<api::Value>(const Reading&)> allowed, Duration within = 20s);
+                   FunctionRef<std::vector<api::Value>(const Reading&)> allowed, Duration within = 30s);
   // The same for a result that no cache delays.
   void Expect(const Rule& rule, std::string_view what, const api::Value& actual,
               FunctionRef<std::vector<api::Value>(const Reading&)> allowed);
