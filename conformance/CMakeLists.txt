@@ -26,6 +26,11 @@ kp_embed(conformance/engine kp::cli EmbeddedQuickSelection conformance/releases/
 
 kp_script_test(conformance/releases releases/matrix_test.py ARGUMENTS)
 kp_script_test(conformance/ledger ledger/ledger_test.py ARGUMENTS)
+kp_test(conformance/cases BUSY TIMEOUT 600 COMMAND kubeproof conform --backend sim --area documented --out cases)
+# Some cases start privileged pods and write to the node's directories, and confine needs root.
+kp_test(conformance/cases/containers BUSY PEERS TIMEOUT 3600
+        COMMAND sh -c "unshare --mount true || exit 77 && exec \"$@\"" sh ${CMAKE_CURRENT_SOURCE_DIR}/official/confine
+                ${KP_PROGRAM} conform --backend process --real-containers --area documented --out cases-containers)
 kp_script_test(conformance/kubectl kubectl/kubectl_test.py BUSY TIMEOUT 900 COST 120)
 kp_script_test(conformance/by_hand kubectl/by_hand_test.py)
 kp_script_test(conformance/containers containers/compare.py TIMEOUT 600 ARGUMENTS ${KP_PROGRAM})

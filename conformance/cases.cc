@@ -126,7 +126,7 @@ const Cases& BuiltinCases() {
 }
 
 Entry EntryOf(const Value& test) {
-  const bool is_evidence = test.Has("contradicts");
+  const bool is_evidence = test.Has("contradicts") || !Cites(test);
   Entry entry{.id = test["id"].str(),
               .level = is_evidence ? Level::kMay : Level::kShould,
               .sources = {std::string(kCaseSource)},
@@ -164,6 +164,8 @@ std::vector<Value> StepsWithin(const Value& group) {
   }
   return steps;
 }
+
+bool Cites(const Value& step) { return step.Has("cites") || std::ranges::any_of(step["steps"].items(), Cites); }
 
 std::string_view VerbOf(const Value& step) {
   const auto* verb = std::ranges::find_if(kVerbs, [&](std::string_view key) { return step.Has(key); });

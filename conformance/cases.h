@@ -30,6 +30,8 @@ inline constexpr std::string_view kCaseSource = "https://kubernetes.io/docs/";
 
 // The steps that a step with `steps` stands for, with the keys that they inherit. `with` becomes a list of changes.
 std::vector<api::Value> StepsWithin(const api::Value& group);
+// Whether a case or a step, or any step within it, cites a statement.
+bool Cites(const api::Value& step);
 // The key that says what a step does; "" if it only evaluates expressions.
 std::string_view VerbOf(const api::Value& step);
 

@@ -104,7 +104,6 @@
 
 - id: documented/access-reviews/field-selectors-of-nodes
   then: Where the Node authorizer is active, a field selector in either form limits a review to the pods of one node.
-  bundled: "FIX: ignores resourceAttributes.fieldSelector in access reviews, so a node is not allowed to list its own pods"
   since: "1.32"
   steps:
     - let: {selector: {requirements: [{key: spec.nodeName, operator: In, values: ["${own}"]}]}}
@@ -235,7 +234,6 @@
 
 - id: documented/access-reviews/missing-role
   then: A binding to a missing ClusterRole is reported as an error beside the other rules.
-  bundled: "FIX: sets no evaluationError in a SelfSubjectRulesReview when a binding refers to a missing role"
   steps:
     - *role
     - *binding
@@ -265,7 +263,6 @@
 
 - id: documented/access-reviews/syntax-of-label-selectors
   then: The raw form of a review's label selector is parsed as a label selector, and not as a field selector.
-  bundled: "FIX: does not parse rawSelector in access reviews, and reports no evaluationError for a malformed one"
   since: "1.32"
   contradicts: "2238ae81a9"
   correction: Here, rawSelector is a label selector, written as in the query parameter labelSelector.
@@ -278,7 +275,6 @@
 
 - id: documented/access-reviews/malformed-selectors
   then: A selector that cannot be parsed is reported as an error, and the review still has a verdict.
-  bundled: "FIX: does not parse rawSelector in access reviews, and reports no evaluationError for a malformed one"
   since: "1.32"
   steps:
     - *role
@@ -294,7 +290,6 @@
 
 - id: documented/access-reviews/post-to-a-path
   then: A POST to a path outside the resource API is authorized with the verb post.
-  bundled: "FIX: answers an authorized POST to an unknown path with 405 instead of 404"
   steps:
     - {create: "ClusterRole/${own}", with: {rules: [{verbs: [post], nonResourceURLs: ["/${own}"]}]}}
     - *dangling

@@ -89,7 +89,7 @@
 
 - id: documented/account-admission/missing-default-account
   then: A pod is rejected while its namespace lacks the default account.
-  bundled: "FIX: admits a pod although its namespace has no default ServiceAccount"
+  bundled: admits a pod although its namespace has no default ServiceAccount
   steps:
     - {create: "Namespace/${own}"}
     - {create: Pod/a, in: "${own}", dry: true, wait: true, status: 200}

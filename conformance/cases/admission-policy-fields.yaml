@@ -337,7 +337,6 @@
 
 - id: documented/admission-policy-fields/author-must-read-parameters
   then: The author of a policy or a binding must be able to read its parameters, or all resources of the group if their kind is unknown.
-  bundled: "FIX: does not check that the author of a policy or a binding may read its parameters"
   steps:
     - create: ClusterRole/${own}
       from:

@@ -74,7 +74,6 @@
       cites: "24af57097b 376e0ee96a"
 - id: documented/api-discovery/openapi-v3-caching
   then: The URL of an OpenAPI v3 document changes with its content, and an outdated one redirects.
-  bundled: "FIX: serves the new OpenAPI v3 document under an outdated hash with 200 instead of redirecting with 301"
   steps:
     - {create: CustomResourceDefinition}
     - {let: {path: "apis/${own}.example.com/v1"}, request: GET /openapi/v3, wait: true, expect: path in self.body.paths}
@@ -100,7 +99,6 @@
         - {accept: "*/*", expect: *three, cites: "ea5edb68a6"}
 - id: documented/api-discovery/openapi-v3-operations
   then: An OpenAPI v3 document has the paths of its group, with the media types that each operation takes and returns.
-  bundled: "FIX: omits `content` from responses or request bodies of operations in OpenAPI v3"
   steps:
     - request: GET /openapi/v3/apis/coordination.k8s.io/v1
       expect: >-
@@ -188,7 +186,7 @@
           cites: "d486fd6077"
 - id: documented/api-discovery/openapi-v3-expiry
   then: An OpenAPI v3 document may be cached for a year.
-  bundled: "FIX: sends a fixed Expires header of the year 2100 with OpenAPI v3 documents instead of one year ahead"
+  bundled: sends a fixed Expires header
   steps:
     - {request: GET /openapi/v3}
     - request: GET ${self.body.paths['apis/coordination.k8s.io/v1'].serverRelativeURL}
@@ -198,7 +196,7 @@
       cites: "95b91092c5"
 - id: documented/api-discovery/openapi-v3-protobuf
   then: An OpenAPI v3 document is available as Protobuf.
-  bundled: "FIX: answers a request for an OpenAPI v3 document as Protobuf with JSON"
+  bundled: serves OpenAPI v3 only as JSON
   steps:
     - request: GET /openapi/v3/apis/coordination.k8s.io/v1
       accept: application/com.github.proto-openapi.spec.v3@v1.0+protobuf
@@ -206,13 +204,11 @@
       cites: "05d5a182db"
 - id: documented/api-discovery/openapi-retain-keys
   then: The OpenAPI document shows that the strategy of a Deployment is patched with retainKeys.
-  bundled: "FIX: omits x-kubernetes-patch-strategy: retainKeys from DeploymentSpec.strategy in OpenAPI v2"
   steps:
     - request: GET /openapi/v2
       expect: self.body.definitions['io.k8s.api.apps.v1.DeploymentSpec'].properties.strategy['x-kubernetes-patch-strategy'] == 'retainKeys'
       cites: "553d0dd2ed"
 - id: documented/api-discovery/single-checks-need-rights
   then: A user without rights may ask for the health of the API server as a whole, but not for a single check.
-  bundled: "FIX: lets a user without any role read /healthz/ping, which RBAC forbids"
   steps:
     - {each: [[healthz, 200], [healthz/ping, 403]], request: "GET /${item[0]}", as: {user: "${own}"}, wait: true, status: "${item[1]}"}

@@ -232,7 +232,6 @@
         - {update: Thing/a, with: {spec.a: 2}, has: {spec.a: 2}}
 - id: documented/api-reads/no-protobuf-for-custom-resources
   then: A custom resource is not available as Protobuf.
-  bundled: "FIX: answers a GET of a custom resource that accepts only Protobuf with 200 and JSON instead of 406"
   steps:
     - {create: CustomResourceDefinition}
     - {create: Thing/a}

@@ -311,7 +311,6 @@
 
 - id: documented/bound-tokens/use-of-an-invalidated-token
   then: An attempt to use an invalidated legacy token is recorded in a label of its Secret.
-  bundled: "FIX: does not set the label kubernetes.io/legacy-token-last-used when it refuses an invalidated legacy token"
   steps:
     - *invalidated
     - get: Secret/listed
@@ -321,7 +320,6 @@
 
 - id: documented/bound-tokens/reference-to-a-deleted-secret
   then: When a token Secret is deleted, its account no longer lists it.
-  bundled: "FIX: leaves the name of a deleted token Secret in the `secrets` of its ServiceAccount"
   steps:
     - {create: ServiceAccount/a, with: {secrets: [{name: s}, {name: other}]}}
     - {create: Secret/s, with: {type: kubernetes.io/service-account-token, metadata.annotations: {kubernetes.io/service-account.name: a}}}
@@ -331,7 +329,7 @@
 
 - id: documented/bound-tokens/tracking-record
   then: A ConfigMap in kube-system records since when the use of legacy tokens has been tracked.
-  bundled: "FIX: does not create the ConfigMap kube-system/kube-apiserver-legacy-service-account-token-tracking"
+  bundled: has no cleaner of legacy tokens
   steps:
     - get: ConfigMap/kube-apiserver-legacy-service-account-token-tracking
       in: kube-system

@@ -171,7 +171,6 @@
 
 - id: documented/cel-libraries/conversions-of-quantities
   then: A quantity converts to an integer only without overflow or loss, and to an infinite number beyond the range of a double.
-  bundled: "FIX: takes the quantity 1e30 for an integer, and does not convert 1e400 to infinity"
   steps:
     - let:
         facts:

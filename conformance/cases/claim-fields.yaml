@@ -51,7 +51,6 @@
 
 - id: documented/claim-fields/status-key-syntax
   then: The keys of the allocated resources of a claim, and of their states, have the syntax of label keys.
-  bundled: "FIX: accepts malformed keys, such as 'example.com/a b', in allocatedResources and allocatedResourceStatuses of a claim"
   steps:
     - {create: PersistentVolumeClaim/a}
     - update: PersistentVolumeClaim/a/status

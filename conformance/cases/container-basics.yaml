@@ -114,7 +114,6 @@
 - id: documented/container-basics/no-swap-option
   then: On a kernel from 6.4 on, volumes in memory are mounted with the option noswap.
   needs: [nodes, real-containers]
-  bundled: "FIX: mounts Secret and Memory emptyDir volumes without the tmpfs option noswap"
   steps:
     - {create: Secret/a}
     - create: Pod/a

@@ -164,7 +164,6 @@
 - id: documented/container-inputs/sandbox-condition
   then: PodReadyToStartContainers is false while a volume is missing, and true once the pod has its network and before a container runs.
   needs: [nodes]
-  bundled: "FIX: reports PodReadyToStartContainers as True, and creates the sandbox, while a volume of the pod cannot be mounted"
   steps:
     - {watch: Pod/a, save: changes}
     - {create: Pod/a, with: *blocked}
@@ -303,7 +302,6 @@
 - id: documented/container-inputs/malformed-image-names
   then: The kubelet tells a malformed tag or digest from an image that it merely lacks.
   needs: [real-containers]
-  bundled: "FIX: reports ErrImageNeverPull instead of InvalidImageName for a malformed tag or digest with the pull policy Never"
   steps:
     - *hash
     - let:

@@ -211,7 +211,6 @@
 - id: documented/container-limits/ephemeral-storage-in-hosts-file
   then: A pod is evicted if its hosts file grows beyond its limit of ephemeral storage.
   needs: [real-containers]
-  bundled: "FIX: does not count /etc/hosts as ephemeral storage of the pod, and so does not evict it"
   steps:
     - create: Pod/a
       with:

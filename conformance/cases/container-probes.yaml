@@ -79,7 +79,6 @@
 - id: documented/container-probes/empty-headers
   then: An HTTP probe omits the headers Accept and User-Agent if they are given an empty value.
   needs: [real-containers]
-  bundled: "FIX: sends the header User-Agent with an empty value instead of omitting it"
   steps:
     - create: Pod/a
       with:

@@ -98,7 +98,6 @@
 
 - id: documented/custom-resource-definitions/no-protobuf
   then: A custom object is not available as Protobuf.
-  bundled: "FIX: answers with JSON, and not 406, if a client accepts only Protobuf for a custom object"
   steps:
     - {create: CustomResourceDefinition}
     - {create: Thing/a}
@@ -149,7 +148,6 @@
   then: A path of the scale subresource may contain an index, which is then taken as a part of a field's name.
   contradicts: "91a598a10a 34041100ae 6064a392b2"
   correction: Array notation is not supported, but neither is it rejected. The brackets are treated as a part of the name of a field.
-  bundled: "FIX: evaluates an index in a path of the scale subresource"
   steps:
     - <<: *scalable
       steps:
@@ -161,7 +159,6 @@
 
 - id: documented/custom-resource-definitions/scale-selector-is-a-string
   then: The selector of a scale is read from a string, and an object with a structured selector in its place is invalid.
-  bundled: "FIX: accepts a custom object whose labelSelectorPath leads to a map"
   steps:
     - *scalable
     - {create: Thing/a, with: {spec.size: 1, status: {size: 1, pods: app=a}}}

@@ -161,7 +161,7 @@
   then: Unknown fields in the default metadata of an embedded resource are accepted, but the stored CRD no longer has them.
   contradicts: "1736e8ed98"
   correction: Unknown metadata in such a default does not make the CRD invalid, but it is already pruned when the CRD is created.
-  bundled: "FIX: prunes unknown metadata in the default of an embedded resource neither from the CRD nor from objects"
+  bundled: does not prune the metadata in the default of an embedded resource
   steps:
     - create: CustomResourceDefinition
       let: *root

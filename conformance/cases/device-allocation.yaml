@@ -290,7 +290,6 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: allocates from a pool in which two slices define a counter set of the same name"
   steps:
     - *node
     - steps: *class
@@ -391,7 +390,6 @@
   since: "1.35"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: does not score nodes by the rank of the firstAvailable alternative that they satisfy"
   steps:
     - *node
     - *second
@@ -425,7 +423,6 @@
   leaveAlone: [scheduling]
   contradicts: "b178407de1 7b6df9aa3e"
   correction: Since 1.35, the scheduler scores nodes by the rank of the alternatives that they can satisfy, besides its other criteria.
-  bundled: "FIX: does not score nodes by the rank of the firstAvailable alternative that they satisfy"
   steps:
     - *node
     - *second

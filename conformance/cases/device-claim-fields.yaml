@@ -67,7 +67,6 @@
 - id: documented/device-claim-fields/expression-cost
   then: An expression whose estimated cost is too high is rejected.
   since: "1.34"
-  bundled: "FIX: accepts a device selector whose estimated cost is over the limit (seven nested loops over ten items)"
   steps:
     - let: {ten: "[0, 1, 2, 3, 4, 5, 6, 7, 8, 9]"}
     - <<: *claim
@@ -294,7 +293,6 @@
   since: "1.37"
   contradicts: "beac52ae71 788f7abaa1 688debd18c"
   correction: The API server does not enforce the limit of 16 tolerations.
-  bundled: "FIX: rejects a 17th toleration of a request, as documented, but Kubernetes accepts it"
   steps:
     - let: {many: "${lists.range(17).map(i, {'key': 'k' + string(i), 'operator': 'Exists'})}"}
       create: ResourceClaim/a
@@ -365,7 +363,6 @@
 - id: documented/device-claim-fields/device-data-limits
   then: The data and the network data that a driver reports for a device are limited, and addresses have a prefix length.
   since: "1.34"
-  bundled: "FIX: does not validate the size of status.devices[].data, nor hardwareAddress, interfaceName and ips of its networkData"
   steps:
     - {create: ResourceClaim/a, from: *sample}
     - <<: *report
@@ -390,7 +387,6 @@
 - id: documented/device-claim-fields/one-status-for-a-share
   then: A share of a device has only one status.
   since: "1.37"
-  bundled: "FIX: accepts two entries of status.devices with the same driver, pool, device and shareID"
   steps:
     - {create: ResourceClaim/a, from: *sample}
     - <<: *report

@@ -141,7 +141,6 @@
   since: "1.34"
   needs: [disruption]
   leaveAlone: [scheduling, resources]
-  bundled: "FIX: does not reserve an allocated claim for a pod that was created with a nodeName"
   steps:
     - *node
     - {let: {devices: [{name: a}, {name: b}]}, steps: *offer}
@@ -166,7 +165,6 @@
   then: A kubelet does not start a pod until its claim exists, is allocated and is reserved for it.
   since: "1.34"
   needs: [nodes, fast-time]
-  bundled: "FIX: does not reserve an allocated claim for a pod that was created with a nodeName"
   steps:
     - {create: Pod/plain}
     - {get: Pod/plain, wait: 60s, has: {status.phase: Running}, save: plain}
@@ -184,7 +182,6 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: never allocates a device that has bindingConditions"
   steps:
     - *node
     - let: {devices: [&attached {name: a, bindingConditions: [Powered, Attached], bindingFailureConditions: [Lost, Broken]}]}
@@ -218,7 +215,6 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: never allocates a device that has bindingConditions"
   steps:
     - *node
     - {let: {devices: [*attached]}, steps: *offer}
@@ -233,7 +229,6 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: ignores bindsToNode, and leaves the allocation without a node selector"
   steps:
     - *node
     - steps: *class
@@ -249,7 +244,7 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling, resources]
-  bundled: "FIX: does not satisfy extended resource requests from a DeviceClass with extendedResourceName"
+  bundled: ignores extendedResourceName
   steps:
     - *node
     - let: {devices: "${lists.range(6).map(i, {'name': 'd' + string(i), 'attributes': {'example.com/i': {'int': i}}})}"}

@@ -261,7 +261,6 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: ignores capacity.requests of a device request, and allocates devices that are too small"
   steps:
     - *node
     - each: *forms
@@ -288,7 +287,6 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: does not account for the capacity of devices with allowMultipleAllocations, and records no consumedCapacity"
   steps:
     - *node
     - {let: {devices: [{name: a, allowMultipleAllocations: true, capacity: {x: {value: "10"}}}], gets: [a]}, steps: *offer}
@@ -313,7 +311,6 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: does not account for the capacity of devices with allowMultipleAllocations, and records no consumedCapacity"
   steps:
     - *node
     - each: *forms
@@ -343,7 +340,6 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: ignores capacity.requests of a device request, and allocates devices that are too small"
   steps:
     - *node
     - each: *forms
@@ -365,7 +361,6 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: does not account for the capacity of devices with allowMultipleAllocations, and records no consumedCapacity"
   steps:
     - *node
     - let:
@@ -387,7 +382,6 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: does not account for the capacity of devices with allowMultipleAllocations, and records no consumedCapacity"
   steps:
     - *node
     - let: {gets: [a], policy: {default: "3", validRange: {min: "3", max: "11", step: "4"}}}
@@ -410,7 +404,6 @@
   correction: >-
     Only an amount above the range rules the device out; a smaller one is raised to the minimum. The consumed amount is recorded in
     status.allocation.devices.results[*].consumedCapacity, and not in status.devices.
-  bundled: "FIX: does not account for the capacity of devices with allowMultipleAllocations, and records no consumedCapacity"
   steps:
     - *node
     - {let: {gets: [a], policy: {default: "3", validRange: {min: "3", max: "11"}}}, steps: *ruled}
@@ -422,7 +415,6 @@
   since: "1.37"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: does not account for the capacity of devices with allowMultipleAllocations, and records no consumedCapacity"
   steps:
     - *node
     - {let: {gets: [a], policy: {default: "1", validRange: {min: "1", step: "2"}}}, steps: *ruled}

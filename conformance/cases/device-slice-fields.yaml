@@ -64,7 +64,6 @@
 - id: documented/device-slice-fields/pool-selector
   then: Slices can be listed by their pool.
   since: "1.37"
-  bundled: "FIX: does not support the field selector spec.pool.name for ResourceSlices"
   steps:
     - {create: "ResourceSlice/${own}-${item}", each: [a, b], from: *sample, with: {spec.pool.name: "${own}-${item}"}}
     - {list: ResourceSlice, fields: "spec.pool.name=${own}-a", has: {items: [{metadata: {name: "${own}-a"}}]}, cites: "b74474af73"}

@@ -238,7 +238,6 @@
 - id: documented/device-taints/time-of-a-new-effect
   then: The taint of a rule is dated anew when its effect changes, unless the update sets another time.
   since: "1.37"
-  bundled: "FIX: keeps the timeAdded of a DeviceTaintRule when an update changes the effect"
   steps:
     - create: DeviceTaintRule/${own}
       from: {spec: {deviceSelector: {driver: "${own}.example.com"}, taint: {key: k, effect: NoSchedule, timeAdded: "2020-01-01T00:00:00Z"}}}

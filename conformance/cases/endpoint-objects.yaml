@@ -98,7 +98,6 @@
 
 - id: documented/endpoint-objects/new-slice-before-two-updates
   then: Ten new endpoints go into a new slice if the two existing slices have room for only five each.
-  bundled: "FIX: the EndpointSlice controller spreads new endpoints over unchanged slices (100, 100); it must add a slice (95, 95, 10)"
   steps:
     - *filled
     - if: *usual

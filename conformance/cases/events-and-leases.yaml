@@ -116,7 +116,7 @@
         - {wait: 60s, expect: timestamp(self.spec.renewTime) > timestamp(first.spec.renewTime), cites: "41104d91b4"}
 - id: documented/events-and-leases/server-identity
   then: Each API server holds a labelled Lease in kube-system, which is named by a hash and tells its host.
-  bundled: "FIX: has no identity Lease of the API server in kube-system"
+  bundled: has no identity Lease of the API server
   steps:
     - list: Lease
       in: kube-system
@@ -138,14 +138,12 @@
 - id: documented/events-and-leases/container-of-an-event
   then: An event about a container names it in the field path of its reference.
   needs: [nodes]
-  bundled: "FIX: leaves involvedObject.fieldPath out of the kubelet's Unhealthy events"
   steps:
     - {create: Pod/a, with: {spec.containers.c.readinessProbe: {tcpSocket: {port: 81}, periodSeconds: 1}}}
     - {get: Pod/a, wait: true, has: {status.phase: Running}}
     - {<<: *events, has: {items.0.involvedObject.fieldPath: "spec.containers{c}"}, cites: "b74a79831e"}
 - id: documented/events-and-leases/scheduler-instance
   then: The event of a scheduling decision tells which instance of the scheduler made it.
-  bundled: "FIX: reports just default-scheduler as reportingInstance, without the host of the instance"
   steps:
     - {create: Pod/a, with: {spec.nodeSelector: {example.com/none: "${own}"}}}
     - *decisions

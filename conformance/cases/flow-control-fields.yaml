@@ -167,7 +167,6 @@
         - {each: [-1, 101], with: {spec.exempt.lendablePercent: "${item}"}, invalid: spec.exempt.lendablePercent, cites: "0922f7861c"}
 - id: documented/flow-control-fields/mandatory-specs
   then: The mandatory objects cannot be created or updated with another spec.
-  bundled: "FIX: accepts another spec for the FlowSchemas exempt and catch-all and for the level catch-all"
   steps:
     - dry: true
       cites: "9e82daf5f0"

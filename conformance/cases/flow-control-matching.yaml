@@ -287,7 +287,6 @@
 - id: documented/flow-control-matching/stale-defaults-are-deleted
   then: The API server deletes a FlowSchema or a level that claims to be maintained by it, but is not one of its own.
   needs: [fast-time]
-  bundled: "FIX: never deletes unknown FlowSchemas and levels with apf.kubernetes.io/autoupdate-spec=true"
   steps:
     - {create: "FlowSchema/${own}-kept", from: *own, with: {metadata.annotations: {apf.kubernetes.io/autoupdate-spec: "false"}}}
     - with: {metadata.annotations: {apf.kubernetes.io/autoupdate-spec: "true"}}

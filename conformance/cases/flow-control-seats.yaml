@@ -60,7 +60,7 @@
           cites: "b8ba60b202"
 - id: documented/flow-control-seats/request-metrics
   then: The metrics count a request under its schema and level, with one seat, while it executes and when it has ended.
-  bundled: "FIX: lacks the flow control metrics by flow_schema (executing, dispatched, wait, execution, queue length, seats)"
+  bundled: has no histograms of flow control
   steps:
     - &setup
       steps:
@@ -153,7 +153,6 @@
   correction: >-
     The gauges request_concurrency_in_use and request_concurrency_limit are deprecated and no longer published by default, and the gauge
     of queued seats is named apiserver_flowcontrol_current_inqueue_seats.
-  bundled: "FIX: lacks the gauge apiserver_flowcontrol_current_inqueue_seats"
   steps:
     - {request: GET /version, as: {user: "${own}"}}
     - request: GET /metrics

@@ -132,7 +132,6 @@
   then: A pod can write to a hostPath PersistentVolume whose only access mode is ReadOnlyMany.
   needs: [nodes, real-containers]
   leaveAlone: [security]
-  bundled: "FIX: a pod cannot write to a hostPath PersistentVolume whose only access mode is ReadOnlyMany, although it has no readOnly"
   steps:
     - create: PersistentVolume/${own}
       with: {spec: {csi: null, hostPath: {path: "/tmp/${own}", type: DirectoryOrCreate}, accessModes: [ReadOnlyMany]}}
@@ -143,7 +142,6 @@
 
 - id: documented/host-volumes/mount-options
   then: A local volume is mounted with the mount options of its PersistentVolume.
-  bundled: "FIX: ignores mountOptions of a local PersistentVolume, so a volume with the option ro is writable"
   needs: [nodes, real-containers]
   leaveAlone: [security]
   steps:

@@ -23,7 +23,6 @@
   since: "1.37"
   contradicts: "372e52de61 fb299bb303"
   correction: In 1.37, the reference is required in the pod templates of Deployments and StatefulSets, as it is in pods.
-  bundled: "FIX: accepts a Deployment or StatefulSet whose image volume has no reference, which 1.37 rejects"
   steps:
     - create: ${item}/a
       each: [Deployment, StatefulSet]

@@ -30,7 +30,6 @@
 - id: documented/kubelet-metrics/endpoints
   then: A kubelet has separate endpoints with the metrics of cAdvisor, of resources and of probes.
   needs: [nodes, real-containers]
-  bundled: "FIX: answers /metrics/probes of a kubelet with 404"
   steps:
     - create: Pod/a
       with: {spec.containers.c: {args: [http], readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}}}
@@ -47,7 +46,6 @@
   since: "1.34"
   needs: [nodes, real-containers]
   leaveAlone: [resources]
-  bundled: "FIX: lacks machine_swap_bytes in /metrics/cadvisor of a kubelet"
   steps:
     - {create: Pod/a, with: {spec.containers.c.resources.limits: {cpu: 50m, memory: 50Mi}}}
     - *running

@@ -212,7 +212,6 @@
 - id: documented/mutating-policies/connections
   then: The wildcard of a policy and a binding matches connections.
   since: "1.36"
-  bundled: "FIX: does not evaluate mutating policies for CONNECT requests"
   steps:
     - *pod
     - *failing
@@ -309,7 +308,6 @@
 - id: documented/mutating-policies/cost-budget
   then: An evaluation fails beyond its budget, and the evaluations for other bindings do not count towards that.
   since: "1.36"
-  bundled: "FIX: charges too little for contains() on two long strings of an object, so no budget is exceeded"
   steps:
     - <<: *marking
       with:

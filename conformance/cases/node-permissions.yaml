@@ -75,7 +75,6 @@
 - id: documented/node-permissions/resource-slices
   then: A kubelet may read a ResourceSlice only if the slice names its node.
   since: "1.34"
-  bundled: "FIX: does not authorize a kubelet to get a ResourceSlice that names its node"
   steps:
     - each: [mine, other]
       steps:

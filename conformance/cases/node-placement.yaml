@@ -247,7 +247,6 @@
   since: "1.35"
   needs: [disruption]
   leaveAlone: [scheduling]
-  bundled: "FIX: does not try the status.nominatedNodeName that another component has set before the other nodes"
   steps:
     - *node
     - *second

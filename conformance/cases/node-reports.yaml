@@ -30,7 +30,6 @@
 - id: documented/node-reports/boot-id
   then: The status of a node has the boot ID of its kernel.
   needs: [real-containers]
-  bundled: "FIX: does not report the kernel's boot ID in status.nodeInfo.bootID"
   steps:
     - steps: *host
     - exec: Pod/a
@@ -65,7 +64,6 @@
 - id: documented/node-reports/kubelet-version
   then: The status of a node has the version that its kubelet reports in its metrics.
   needs: [real-containers]
-  bundled: "FIX: has no metric kubernetes_build_info in the /metrics of its kubelets"
   steps:
     - steps: *host
     - request: GET /api/v1/nodes/${node.metadata.name}/proxy/metrics
@@ -76,7 +74,6 @@
 - id: documented/node-reports/source-of-a-pod
   then: The kubelet marks its copy of a pod from the API server with the source api.
   needs: [real-containers]
-  bundled: "FIX: does not add the annotation kubernetes.io/config.source to the pods in a kubelet's /pods"
   steps:
     - steps: *host
     - request: GET /api/v1/nodes/${node.metadata.name}/proxy/pods

@@ -139,7 +139,6 @@
         - {create: Pod/a, with: {spec.schedulerName: "${own}"}, expect: "self.metadata.uid != first.metadata.uid"}
 - id: documented/pod-accounting/node-name-is-immutable
   then: An update cannot move a pod to another node.
-  bundled: "FIX: treats an update of spec.nodeName as a binding, and answers 409 for pods/binding instead of 422 for spec"
   steps:
     - {create: Pod/a, with: {spec.nodeName: "${own}-a", spec.terminationGracePeriodSeconds: 0}}
     - {update: Pod/a, dry: true, each: ["${own}-b", ""], with: {spec.nodeName: "${item}"}, invalid: spec, cites: "6671210900 337b2ddc35"}

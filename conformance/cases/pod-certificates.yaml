@@ -40,7 +40,6 @@
 
 - id: documented/pod-certificates/annotations
   then: The keys of a request's annotations must be qualified names with a domain, and their total size is limited.
-  bundled: "FIX: validates neither the keys nor the total size of a PodCertificateRequest's unverifiedUserAnnotations"
   since: "1.37"
   steps:
     - *material
@@ -256,7 +255,6 @@
 
 - id: documented/pod-certificates/annotations-are-validated
   then: A request with an annotation key that has no domain is rejected.
-  bundled: "FIX: validates neither the keys nor the total size of a PodCertificateRequest's unverifiedUserAnnotations"
   since: "1.37"
   contradicts: "2b86f6eaeb"
   correction: Kubernetes does not check what these annotations mean, but it does validate the form of their keys and their total size.
@@ -270,7 +268,6 @@
   then: The kubelet mounts a certificate of the chain without its PEM headers.
   since: "1.37"
   needs: [real-containers]
-  bundled: "FIX: does not mount a certificate of a pod's chain intact if its PEM block has headers"
   steps:
     - *material
     - *pod

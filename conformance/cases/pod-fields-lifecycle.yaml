@@ -186,7 +186,6 @@
 - id: documented/pod-fields-lifecycle/tcp-hook
   then: A TCP action fails as a hook even if the port is open.
   needs: [real-containers]
-  bundled: "FIX: treats a postStart hook with tcpSocket as successful; it must fail, so that the container is stopped"
   steps:
     - create: Pod/a
       with:

@@ -31,7 +31,6 @@
 - id: documented/pod-fields-resources/device-health-entries
   then: A container's status reports health only for its own claims and requests, and lists each device once.
   since: "1.36"
-  bundled: "FIX: does not validate allocatedResourcesStatus in a pod's status (names of claims, repeated resource IDs, values of health)"
   steps:
     - create: Pod/a
       with:

@@ -239,7 +239,7 @@
   since: "1.36"
   needs: [disruption]
   leaveAlone: [resources, scheduling]
-  bundled: "FIX: the scheduler ignores extendedResourceName of a DeviceClass, and reports the resource as insufficient"
+  bundled: ignores extendedResourceName
   steps:
     - create: Node/${own}
       with:

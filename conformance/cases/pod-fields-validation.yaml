@@ -113,7 +113,6 @@
 
 - id: documented/pod-fields-validation/repeated-ephemeral-name
   then: An ephemeral container cannot be added under the name of an earlier one.
-  bundled: "FIX: accepts an update of ephemeralcontainers that adds a second entry with the name of an existing one; it must answer 422"
   steps:
     - {create: Pod/a, with: *idle}
     - {update: Pod/a/ephemeralcontainers, with: {spec.ephemeralContainers: [{name: e, image: test}]}}

@@ -138,7 +138,6 @@
   then: The condition PodResizeInProgress keeps the generation at which the resize began.
   since: "1.34"
   needs: [real-containers]
-  bundled: "FIX: sets observedGeneration of PodResizeInProgress to the pod's latest generation, not to that which began the resize"
   steps:
     - *hungry
     - *ready

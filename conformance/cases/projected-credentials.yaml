@@ -41,7 +41,6 @@
 
 - id: documented/projected-credentials/token-owner
   then: If all containers have the same user, only that user can read the token, and an ephemeral container does not change that.
-  bundled: "FIX: gives a projected token the mode 0644 and the owner root although all containers have the same runAsUser"
   needs: [nodes, real-containers]
   leaveAlone: [security]
   steps:
@@ -151,7 +150,6 @@
 - id: documented/projected-credentials/certificate-annotations-size
   then: The annotations of a certificate projection have the same size limit as those of an object.
   since: "1.37"
-  bundled: "FIX: accepts userAnnotations of a podCertificate projection that exceed 256 KiB"
   steps:
     - let: {x8: xxxxxxxx, field: spec.volumes.v.projected.sources.0.podCertificate.userAnnotations}
     - let: {x512: "${x8.replace('x', x8).replace('x', x8)}"}

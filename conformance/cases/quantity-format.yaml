@@ -37,7 +37,7 @@
   correction: >-
     A quantity is rounded up to nine decimal places, although resource lists are then rounded to three. Only a quantity with a binary
     suffix is capped at 2^63-1, and others may be larger.
-  bundled: "FIX: caps a decimal quantity such as 100E at 2^63-1, which Kubernetes does only for binary suffixes"
+  bundled: caps decimal quantities at 2^63-1
   steps:
     - <<: *limit
       steps:
@@ -47,7 +47,7 @@
   then: Some quantities keep a plus sign, leading zeros or a fraction.
   contradicts: "27ad6d943f f60b8aefae 39c708c2bf"
   correction: Most quantities are returned in canonical form, but the parser takes some others for canonical, such as +1Gi, 007 and 1.001k.
-  bundled: "FIX: rewrites +1Gi, 007 and 1.001k, which Kubernetes returns unchanged"
+  bundled: rewrites every quantity in canonical form
   steps:
     - <<: *limit
       steps:

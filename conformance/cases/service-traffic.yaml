@@ -117,7 +117,6 @@
 - id: documented/service-traffic/proxy-needs-pods
   then: The API server proxies to a Service whose endpoints refer to pods, but not to one that lists the same address without a reference.
   needs: [real-containers]
-  bundled: "FIX: the API server's Service proxy forwards to an endpoint without a targetRef; it must answer 503"
   steps:
     - {create: Pod/x, with: *server}
     - {get: Pod/x, wait: 120s, has: *ready, save: near}

@@ -36,7 +36,6 @@
 
 - id: documented/trust-bundles/headers
   then: A bundle's PEM blocks may not have headers.
-  bundled: "FIX: accepts a ClusterTrustBundle with a PEM block that has headers"
   since: "1.37"
   steps:
     - *material

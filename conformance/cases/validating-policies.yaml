@@ -388,7 +388,6 @@
 # Comparing two strings of 9,000 characters with contains() costs 810,000, and one expression may cost 1,000,000.
 - id: documented/validating-policies/cost-budgets
   then: An expression and an evaluation each have a budget. Every binding gets its own, and a variable is charged once.
-  bundled: "FIX: charges too little for contains() on two long strings of an object, so no budget is exceeded"
   steps:
     - let:
         text: ${lists.range(900).map(i, 'abcdefghij').join()}

@@ -112,7 +112,6 @@
 
 - id: documented/validation-costs/costly-message
   then: A message that exceeds its budget at runtime stops the later rules.
-  bundled: "FIX: goes on with the later rules after a messageExpression has exceeded its budget"
   steps:
     - *costly
     - <<: *large

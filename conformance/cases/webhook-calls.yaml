@@ -232,7 +232,6 @@
 - id: documented/webhook-calls/conditions-see-the-converted-object
   then: The match conditions of an equivalent rule see the object in the version of the rule.
   needs: [nodes]
-  bundled: "FIX: gives a webhook's match conditions the object in the request's version, and not in the rule's"
   steps:
     - *warn
     - *two-versions

@@ -122,7 +122,7 @@
   then: Overlapping resources in a rule are rejected if the wildcard comes first, and mostly accepted if it comes last.
   contradicts: "0c246d27e6"
   correction: Except for "*/*", validation finds an overlap only if the wildcard precedes the resource that it covers.
-  bundled: "FIX: rejects the resources [pods, *], which Kubernetes accepts in this order"
+  bundled: rejects overlapping resources in any order
   steps:
     - <<: *either
       steps:

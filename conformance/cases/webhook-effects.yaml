@@ -40,7 +40,6 @@
 - id: documented/webhook-effects/only-json-patches
   then: A patch whose type is not JSONPatch is not applied.
   needs: [nodes]
-  bundled: "FIX: applies the patch of a webhook as a JSON patch, whatever its patchType"
   steps:
     - *faulty
     - *ignoring
@@ -60,7 +59,6 @@
 - id: documented/webhook-effects/errors-are-counted
   then: The metric of rejections tells a failed call from a patch that the server could not apply, and names the webhook.
   needs: [nodes, fast-time]
-  bundled: "FIX: has no metric apiserver_admission_webhook_rejection_count"
   steps:
     - webhook: hook
       answer: >

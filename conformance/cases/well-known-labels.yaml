@@ -150,7 +150,6 @@
 - id: documented/well-known-labels/flow-control-autoupdate
   then: The API server deletes an unknown FlowSchema or priority level that asks for automatic updates, and leaves others alone.
   needs: [disruption, fast-time]
-  bundled: "FIX: does not delete an unknown FlowSchema whose annotation apf.kubernetes.io/autoupdate-spec is true"
   steps:
     - each: ["false", "true"]
       with: {metadata.annotations: {apf.kubernetes.io/autoupdate-spec: "${item}"}}
@@ -182,7 +181,7 @@
 
 - id: documented/well-known-labels/migrated-volumes
   then: A volume and a claim of a migrated in-tree plugin are marked with the CSI driver.
-  bundled: "FIX: does not add the annotation pv.kubernetes.io/migrated-to to a volume of a migrated in-tree plugin"
+  bundled: has no CSI migration
   steps:
     - create: PersistentVolume/${own}
       with:

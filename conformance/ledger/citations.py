@@ -20,6 +20,7 @@ class Citation(NamedTuple):
     place: str
     behaviour: str = ""  # unknown for the rules of models, which several of them can share
     correction: str = ""  # of a test which shows that the statement is wrong
+    lack: str = ""  # of the bundled cluster, because of which the test does not run there
 
 
 def _sources(directory: Path) -> Iterator[tuple[Path, str]]:
@@ -55,7 +56,8 @@ def _of_cases(directory: Path) -> Iterator[Citation]:
     for path in sorted(set(directory.glob("*.yaml")) - {directory / "samples.yaml"}):
         for case in yaml.load(path.read_bytes(), getattr(yaml, "CSafeLoader", yaml.SafeLoader)):
             name = case["id"]
-            yield from (Citation(cited, f"{path}: {name}", name) for cited in _cited_by(case["steps"]))
+            yield from (Citation(cited, f"{path}: {name}", name, lack=case.get("bundled", ""))
+                        for cited in _cited_by(case["steps"]))
             yield from (Citation(cited, f"{path}: {name}", name, " ".join(case["correction"].split()))
                         for cited in str(case.get("contradicts", "")).split())
 

@@ -133,6 +133,23 @@ def corrections(ledger: Ledger, options: argparse.Namespace) -> int:
     return 0
 
 
+def fields(ledger: Ledger, options: argparse.Namespace) -> int:
+    cited = read_citations(options)
+    checked = {citation.statement for citation in cited if not citation.lack}
+    lacks = {citation.statement: citation.lack for citation in cited if citation.lack}
+    statements = collections.defaultdict(set)
+    for page, listed in ledger.items():
+        for entry in listed:
+            if is_api(page) and "." in entry.section and entry.state != "untestable":
+                statements[f"{page} {entry.section}"] |= {entry.id, entry.argument}
+    for field, ids in statements.items():
+        if lacking := sorted(lacks[each] for each in ids - checked if each in lacks):
+            print(f"{field}: the bundled cluster {lacking[0]}")
+        elif not ids & checked:
+            print(f"{field}: no test")
+    return 0
+
+
 def compare(ledger: Ledger, options: argparse.Namespace) -> int:
     found = changes.compare(part_with_text(ledger, options), read_text(options))
     places = collections.defaultdict(list)
@@ -178,6 +195,7 @@ def parse_arguments() -> argparse.Namespace:
                            help="a run of conform, which shows the rules that each model checks")
     recording.add_argument("--mutants", type=Path, metavar="FILE", help="the runs/mutants.json of `tool mutants`")
     recording.add_argument("--accept-losses", action="store_true", help="let statements lose their last test")
+    commands.add_parser("fields", help="list the fields that are not known to have an effect on the bundled cluster")
     commands.add_parser("corrections", help="list where cases show that the text is wrong")
     commands.add_parser("compare", parents=[text], help="list the statements that are new, changed and gone")
     commands.add_parser("update", parents=[text], help="adopt another version of the text, and keep the labels")
@@ -188,7 +206,7 @@ def main() -> int:
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     options = parse_arguments()
     command = {"status": status, "show": show, "check": check, "record": record, "corrections": corrections,
-               "compare": compare, "update": update}[options.command]
+               "fields": fields, "compare": compare, "update": update}[options.command]
     try:
         if not (options.ledger / "sources.yaml").is_file():
             raise ValueError(f"{options.ledger} has no sources.yaml")

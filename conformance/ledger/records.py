@@ -60,7 +60,7 @@ def current(recorded: Coverage, citations: list[Citation], of_models: set[tuple[
     rerun = {behaviour for behaviour, _ in of_models}
     kept = {key for key in recorded if _is_generated(key[0]) and key[0] not in rerun}
     now = {key: recorded.get(key, UNPROVEN) for key in kept | of_models if key[1] in in_rules}
-    for statement, _, behaviour, correction in citations:
+    for statement, _, behaviour, correction, _ in citations:
         if behaviour:
             proof = recorded.get((behaviour, statement), UNPROVEN).replace(CONTRADICTS, UNPROVEN)
             now[behaviour, statement] = CONTRADICTS if correction else proof

@@ -62,8 +62,6 @@ std::string WrongOutcome(const Value& step, const Context::ApiResult& result) {
   return "expected a cause with the field " + step["invalid"].str() + ", got " + got;
 }
 
-bool Cites(const Value& step) { return step.Has("cites") || std::ranges::any_of(step["steps"].items(), Cites); }
-
 class CaseRun {
  public:
   CaseRun(Context& t, const Value& test) : t_(t), test_(test), own_(t.UniqueName("c")), actions_(t, variables_, own_) {}

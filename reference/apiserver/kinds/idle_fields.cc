@@ -44,6 +44,8 @@ constexpr IdleInKind kIdleInKinds[] = {
     {"batch", "Job", {"spec.scheduling"}},
     {"batch", "CronJob", {"spec.jobTemplate.spec.scheduling"}},
     {"coordination.k8s.io", "Lease", {"spec.strategy|preferredHolder"}},
+    {"flowcontrol.apiserver.k8s.io", "PriorityLevelConfiguration", {"spec.limited.borrowingLimitPercent", "0"}},
+    {"flowcontrol.apiserver.k8s.io", "PriorityLevelConfiguration", {"spec.limited|exempt.lendablePercent", "0"}},
     {"storage.k8s.io", "CSIDriver", {"spec.seLinuxMount", "false"}},
     {"storage.k8s.io", "CSIDriver", {"spec.nodeAllocatableUpdatePeriodSeconds"}},
     {"storage.k8s.io", "VolumeAttachment", {"spec.source.inlineVolumeSpec"}},
