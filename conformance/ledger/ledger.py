@@ -13,6 +13,7 @@ from pathlib import Path
 
 import changes
 import citations
+import effects
 import entries
 import records
 import yaml
@@ -102,6 +103,10 @@ def check(ledger: Ledger, options: argparse.Namespace) -> int:
     found = entries.mistakes(ledger, known) + citations.mistakes(ledger, cited) + records.lost(recorded, now)
     if not found and now != recorded:
         found.append("the citations of the tests differ from citations.txt; run `ledger.py record`")
+    listed = options.ledger / "effects.txt"
+    fields_now = effects.HEADER + effects.unknown(ledger, cited)
+    if not found and listed.exists() and listed.read_text(encoding="utf-8-sig") != fields_now:
+        found.append("effects.txt is outdated; run `ledger.py record`")
     print(*found, f"{sum(map(len, ledger.values()))} statements, {len(found)} mistakes", sep="\n")
     return 1 if found else 0
 
@@ -117,6 +122,7 @@ def record(ledger: Ledger, options: argparse.Namespace) -> int:
     proofs = records.proofs(options.mutants) if options.mutants else {}
     now |= {key: mutant for key, mutant in proofs.items() if now.get(key) == records.UNPROVEN}
     records.write(options.ledger / "citations.txt", now)
+    (options.ledger / "effects.txt").write_text(effects.HEADER + effects.unknown(ledger, cited), encoding="utf-8")
     print(f"{len({statement for _, statement in now})} statements have a test.")
     return 0
 
@@ -134,19 +140,7 @@ def corrections(ledger: Ledger, options: argparse.Namespace) -> int:
 
 
 def fields(ledger: Ledger, options: argparse.Namespace) -> int:
-    cited = read_citations(options)
-    checked = {citation.statement for citation in cited if not citation.lack}
-    lacks = {citation.statement: citation.lack for citation in cited if citation.lack}
-    statements = collections.defaultdict(set)
-    for page, listed in ledger.items():
-        for entry in listed:
-            if is_api(page) and "." in entry.section and entry.state != "untestable":
-                statements[f"{page} {entry.section}"] |= {entry.id, entry.argument}
-    for field, ids in statements.items():
-        if lacking := sorted(lacks[each] for each in ids - checked if each in lacks):
-            print(f"{field}: the bundled cluster {lacking[0]}")
-        elif not ids & checked:
-            print(f"{field}: no test")
+    print(effects.unknown(ledger, read_citations(options)), end="")
     return 0
 
 

@@ -171,6 +171,18 @@ class Tool(unittest.TestCase):
                                                 {"id": "d/e/g", "steps": [{"cites": mode}], "bundled": "is cold"}]))
         self.assertEqual(self.tool(0, "fields"), "api/home-v1 Kettle.mode: the bundled cluster is cold\n")
 
+    def test_one_statement_that_the_bundled_cluster_breaks_puts_a_field_on_the_recorded_list(self):
+        self.label()
+        required, values = re.findall(r"^\w+", (self.root / "statements/api/home-v1.txt").read_text(), re.M)[1:3]
+        cases = [{"id": "d/e/f", "steps": [{"cites": required}]}, {"id": "d/e/g", "steps": [{"cites": values}]}]
+        self.source("cases/a.yaml", json.dumps(cases))
+        self.tool(0, "record")
+        self.assertNotIn("Kettle.limit", (self.root / "effects.txt").read_text())
+        self.source("cases/a.yaml", json.dumps([cases[0], cases[1] | {"bundled": "ignores it"}]))
+        self.assertIn("effects.txt is outdated", self.tool(1, "check"))
+        self.tool(0, "record")
+        self.assertIn("Kettle.limit: the bundled cluster ignores it", (self.root / "effects.txt").read_text())
+
     def test_lost_coverage_fails_until_it_is_accepted(self):
         first = ids(PAGE)[0]
         self.label()
