@@ -15,7 +15,9 @@ from harness.script import argument_parser
 PROGRAM = ""
 # The mutant controllers-never-adopt fails both.
 DOCUMENTED = "apps/replicaset/adopts-matching-orphan"
-IMPLEMENTED = "apps/replicationcontroller/adopts-and-releases-pods"
+IMPLEMENTED = "apps/workload/adoption-and-release-keep-other-owners"
+# It rests on the implementation, but has assertions that cite the documentation.
+MIXED = "apps/deployment/orders-its-history-by-revision-after-rollbacks"
 
 
 class Basis(unittest.TestCase):
@@ -36,12 +38,15 @@ class Basis(unittest.TestCase):
 
     def test_both_commands_select_by_basis(self):
         everything = self.bases()
+        citations = Path(ROOT, "conformance/ledger/citations.txt").read_text(encoding="utf-8").splitlines()
+        citing = {words[0] for words in map(str.split, citations) if words[1] != "!"}
         for names, included in (("documentation", {"documentation", "api-reference"}),
                                 ("api-reference", {"api-reference"}),
                                 ("implementation,roadmap", {"implementation", "roadmap"})):
             selected = self.bases("--basis", names)
-            self.assertEqual(set(selected.values()), included)
-            self.assertEqual(selected, {name: basis for name, basis in everything.items() if basis in included})
+            self.assertGreaterEqual(set(selected.values()), included)
+            self.assertEqual(selected, {name: basis for name, basis in everything.items()
+                                        if basis in included or (names == "documentation" and name in citing)})
             listed = self.kubeproof(0, "conform", "--list", "--basis", names)
             self.assertEqual([line.split()[1] for line in listed.splitlines()], list(selected))
 
@@ -57,7 +62,7 @@ class Basis(unittest.TestCase):
         output = self.kubeproof(1, "--mutant", "controllers-never-adopt", "conform", "--backend", "sim",
                                 "--id", f"{DOCUMENTED},{IMPLEMENTED}", "--out", "run")
         run = self.directory / "run"
-        expected = ["basis: documentation",
+        expected = ["basis: api-reference; ReplicaSetSpec.selector",
                     "basis: implementation only; no cited documentation promises all of this behaviour"]
         for text in output, (run / "summary.md").read_text():
             self.assertEqual(re.findall(r"basis: .*", text), expected)
@@ -65,6 +70,13 @@ class Basis(unittest.TestCase):
         self.assertEqual([failure.get("message").splitlines()[-1] for failure in failures], expected)
         notes = json.loads((run / "results.json").read_text())["behaviours"]
         self.assertEqual([note["basis"] for note in notes], ["documentation", "implementation"])
+
+    def test_an_uncited_assertion_does_not_fail_a_check_of_the_documentation(self):
+        def outcome(*flags):
+            self.kubeproof(1, "--mutant", "paused-deployment-keeps-history", "conform", "--backend", "sim",
+                           "--id", MIXED, "--out", "run", *flags)
+            return json.loads((self.directory / "run/results.json").read_text())["results"][0]["outcome"]
+        self.assertEqual([outcome(), outcome("--basis", "documentation")], ["fail", "inconclusive"])
 
     def test_results_without_a_basis_still_open(self):
         self.kubeproof(1, "--mutant", "controllers-never-adopt", "conform", "--backend", "sim", "--id", DOCUMENTED,

@@ -14,7 +14,7 @@ from harness.script import argument_parser, not_run
 
 PROGRAM = ""
 PAGE = "concepts/workloads/controllers/replicaset"
-ADOPTION = "apps/replicaset/adopts-matching-orphan"
+ADOPTION = "apps/daemonset/takes-its-pods-back"
 # The ledger has no text, so the marks are tested with the descriptions of the few fields that have only these words.
 OPENAPI = {"definitions": {"io.k8s.api.core.v1.Capabilities": {"properties": {
     "add": {"description": "Added capabilities"}, "drop": {"description": "Removed capabilities"},
@@ -57,7 +57,7 @@ class InDirectory(unittest.TestCase):
 class Pages(InDirectory):
     def test_a_page_selects_its_tests_and_accounts_for_each_statement(self):
         run = self.conform(0, "--page", f"https://kubernetes.io/docs/{PAGE}/", "--skip=properties/")
-        self.assertIn(ADOPTION, [result["id"] for result in run["results"]])
+        self.assertIn("apps/replicaset/replaces-a-deleted-pod", [result["id"] for result in run["results"]])
         (page,) = run["documentation"]["pages"]
         labels = (ROOT / f"conformance/ledger/statements/{PAGE}.txt").read_text()
         testable = re.findall(r" (open|repeats|contradicted)", labels)
