@@ -53,7 +53,7 @@ TEST(Pod, PatchOfNodeNameBindsLikeBinding) {
   const auto reply = t.Patch(Pod("a"), R"({"spec":{"nodeName":"n1"}})", "strategic-merge-patch");
   EXPECT_EQ(reply->status, 200) << reply->body;
   EXPECT_EQ(reply->Json()["status"]["conditions"][0]["status"].AsString(), "True");
-  EXPECT_EQ(t.Patch(Pod("a"), R"({"spec":{"nodeName":"n2"}})", "strategic-merge-patch")->status, 409);
+  EXPECT_EQ(t.Patch(Pod("a"), R"({"spec":{"nodeName":"n2"}})", "strategic-merge-patch")->status, 422);
 }
 
 TEST(Pod, UpdateMayChangeImagesOnly) {
