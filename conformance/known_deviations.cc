@@ -3,8 +3,10 @@
 #include <yaml-cpp/yaml.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <set>
 
+#include "conformance/cases.h"
 #include "conformance/catalogue.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
@@ -82,7 +84,10 @@ KnownDeviation ReadOne(const YAML::Node& item, Origin origin, const std::string&
       problems.push_back(where + "unknown key '" + key + "'");
     }
   }
-  if (!BuiltinCatalogue().entries.contains(expected.id)) problems.push_back(where + "unknown behaviour " + expected.id);
+  // An author's directory replaces the embedded cases, and need not have all of them.
+  const bool is_replaced = origin == Origin::kEmbedded && IsCase(expected.id) && std::getenv("KUBEPROOF_CASES");
+  if (!is_replaced && !BuiltinCatalogue().entries.contains(expected.id))
+    problems.push_back(where + "unknown behaviour " + expected.id);
   if (origin == Origin::kUser && !IsDay(expected.expires))
     problems.push_back(where + "expires must look like 2027-12-31");
   return expected;
