@@ -23,7 +23,7 @@
         - {run: [cat, "${hook}/cgroup"], has: {output: "${main.output}"}}
         - {run: [inside, "${hook}/ns", /proc/1/ns], expect: "['net', 'mnt', 'ipc', 'uts'].all(n,
             size(self.output.findAll('link to ' + n + ':.*')) == 2 && size(self.output.findAll('link to ' + n + ':.*').distinct()) == 1)"}
-    - {logs: Pod/a, stays: 3s, has: {text: "ready\n"}, cites: "51c6ce01ff"}
+    - {logs: Pod/a, stays: 3s, has: {text: "ready\n"}, cites: "51c6ce01ff 47021dd20d"}
     - {exec: Pod/a, run: [write, /tmp/go, go]}
     - {logs: Pod/a, wait: true, expect: "self.text.endsWith('\\nTERM\\n')", cites: "ed77525439 c411f9669e 2e3cdacb0a 51c6ce01ff"}
     - {exec: Pod/a, container: keeper, run: [write, /tmp/go, go]}
@@ -126,7 +126,7 @@
     - {get: Pod/done, wait: 60s, has: {status.phase: Succeeded}}
     - {delete: Pod/done}
     - {get: Pod/done, wait: true, status: 404}
-    - {exec: Pod/a, run: [get, "localhost:8080/done"], has: {output: "200\na\n"}, cites: "d5e97e6027 e6f5c7f860"}
+    - {exec: Pod/a, run: [get, "localhost:8080/done"], has: {output: "200\na\n"}, cites: "d5e97e6027 e6f5c7f860 47021dd20d"}
 - id: documented/container-hooks/one-grace-period
   then: >-
     The grace period covers both the preStop hook and the container's end. A hook that outlasts it leaves the container about two seconds.

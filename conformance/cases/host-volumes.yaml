@@ -104,7 +104,7 @@
     - exec: Pod/b
       steps:
         - {run: [cat, /host/file], has: {output: "text\n"}, cites: "5ea54629c6 0b23cc50a8 44af2091cc"}
-        - {run: [cat, /v/file], has: {output: "text\n"}, cites: "13cdee0835 499eedfbae dc06ae2880"}
+        - {run: [cat, /v/file], has: {output: "text\n"}, cites: "13cdee0835 499eedfbae dc06ae2880 2e75f1bba6"}
         - {run: [files, /scratch/file], has: {output: "/scratch/file: none\n"}, cites: "dc06ae2880"}
 
 - id: documented/host-volumes/pod-makes-a-claim-read-only

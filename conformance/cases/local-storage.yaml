@@ -53,7 +53,7 @@
       note: only an eviction ends these containers, and they then exit with 0
       expect: self.status.phase in ['Failed', 'Succeeded']
       steps:
-        - {each: [volume], cites: "7a419a61a5 04bd7f7936 ebcd576fa9"}
+        - {each: [volume], cites: "7a419a61a5 04bd7f7936 ebcd576fa9 2e1e862aaa"}
         - {each: [over-sum], cites: "8eb53964fb e5db546c43"}
     - list: Event
       each: [volume, over-sum]
