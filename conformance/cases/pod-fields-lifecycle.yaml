@@ -21,7 +21,7 @@
         - {has: {status.containerStatuses.pipe.ready: true}, cites: "bab10660f7"}
         - {has: {status.containerStatuses.slow.ready: true, status.containerStatuses.late: &unready {started: true, ready: false}},
            stays: 2s, cites: "7ee714d4df"}
-        - {has: {status.containerStatuses.tls: *unready}, cites: "e486e88c3a"}
+        - {has: {status.containerStatuses.tls: *unready}, cites: "e486e88c3a 4852950efa"}
     - {exec: Pod/a, run: [get, "localhost:8080/set/readyz/500"], has: {exitCode: 0}}
     - {get: Pod/a, wait: 60s, has: {status.containerStatuses.c.ready: false}, cites: "cce5e73c0b ba581e643f"}
     - {get: Pod/a, stays: 3s, has: {status.containerStatuses.patient.ready: true}, cites: "ba581e643f"}

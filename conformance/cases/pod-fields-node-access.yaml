@@ -87,4 +87,4 @@
         status.containerStatuses.first.ready: true
         status.containerStatuses.last.ready: true
         status.containerStatuses.denied: {started: true, ready: false}
-      cites: "059f756979 cfbf641be1 244db7eb31 aa1e42d101 8bbf3e5237"
+      cites: "059f756979 cfbf641be1 244db7eb31 aa1e42d101 8bbf3e5237 f2c82197c6 4852950efa"

@@ -133,7 +133,7 @@
         status.conditions.PodResizeInProgress: {status: "True", reason: Error, observedGeneration: "${resized.metadata.generation}"}
         status.containerStatuses.c: {restartCount: 0, allocatedResources: {memory: 20Mi}, resources: {limits: {memory: 64Mi}}}
       expect: "self.status.conditions.exists(c, c.type == 'PodResizeInProgress' && c.message != '')"
-      cites: "0459245236 6bec71bcb6 17ad36ca1a a36f79e8af 2ac9bc3585 5d99b09e63 6aac35d972 2dbdfae9eb"
+      cites: "0459245236 6bec71bcb6 17ad36ca1a a36f79e8af 2ac9bc3585 5d99b09e63 6aac35d972 2dbdfae9eb ab0c1b0f7f"
 - id: documented/pod-resize-facts/generation-of-a-running-resize
   then: The condition PodResizeInProgress keeps the generation at which the resize began.
   since: "1.34"
