@@ -195,7 +195,7 @@
       status: 403
       wait: true
       has: {headers.x-kubernetes-pf-flowschema-uid: "${item[1].metadata.uid}"}
-      cites: "8b22d02d77 6bc4f83e70"
+      cites: "8b22d02d77 6bc4f83e70 fad937c1c0"
 - id: documented/flow-control-matching/suggested-levels
   then: The suggested configuration has separate levels for node health, nodes, elections, controllers, service accounts and the rest.
   steps:

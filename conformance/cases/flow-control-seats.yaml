@@ -53,7 +53,7 @@
             seats[1] <= seats[3] && seats[3] <= seats[2])
           cites: >-
             9ffb470474 206a9e0e2b 6a320acf01 eab53213f0 ca4d2c18d0 8febcb8ac4 725104478f a38d459176 428bc7f0b0 0404f57b47
-            8fcce5daa7 e1ca65adfb
+            8fcce5daa7 e1ca65adfb 9e1d3353d9
         - each: [[d]]
           note: without a limit, the level may borrow all the seats of the others
           expect: ${seats} seats[2] >= seats[0] * 50)
