@@ -46,6 +46,18 @@ bool IsRoot(std::string_view path) {
          std::all_of(parts.begin(), parts.end(), [](std::string_view part) { return part.empty() || part == "."; });
 }
 
+// Source: checkMountOption in pkg/volume/validation/pv_validation.go.
+void CheckOptionsAnnotation(const Value& volume, FieldCauses& causes) {
+  const std::string key = "volume.beta.kubernetes.io/mount-options";
+  if (!volume["metadata"]["annotations"].Has(key)) return;
+  for (const char* type : {"awsElasticBlockStore", "azureDisk", "azureFile", "cephfs", "cinder", "gcePersistentDisk",
+                           "glusterfs", "iscsi", "nfs", "photonPersistentDisk", "quobyte", "rbd", "vsphereVolume"}) {
+    if (volume["spec"].Has(type)) return;
+  }
+  causes.push_back(
+      api::ForbiddenCause("metadata.annotations." + key, "may not specify mount options for this volume type"));
+}
+
 FieldCauses Validate(const Value& object) {
   const Value& spec = object["spec"];
   FieldCauses causes;
@@ -72,6 +84,7 @@ FieldCauses Validate(const Value& object) {
         api::ForbiddenCause("spec.persistentVolumeReclaimPolicy", "may not be 'recycle' for a hostPath mount of '/'"));
   }
   CheckClassNames(checked);
+  CheckOptionsAnnotation(object, causes);
   const Value& attributes = spec["volumeAttributesClassName"];
   if (!attributes.is_null() && attributes.empty()) {
     causes.push_back(api::RequiredCause("spec.volumeAttributesClassName", "an empty string is disallowed"));
