@@ -117,7 +117,7 @@
     - exec: Pod/a
       run: [cat, /v/roots]
       expect: self.output.trim() in [(first + second).trim(), (second + first).trim()]
-      cites: "de96a1d08a a6312a5a3a 575b41d253"
+      cites: "de96a1d08a a6312a5a3a 575b41d253 e432a4dab7"
 
 - id: documented/projected-credentials/certificate-fields
   then: A certificate projection has one of six key types, annotations with prefixed keys, and at most a day for a built-in signer.
@@ -251,4 +251,4 @@
         - {run: [cat, /v/chain], expect: self.output.trim() in chains, cites: "fb91dfa618 b70d3eaa7b"}
         - run: [cat, /v/both]
           expect: self.output.matches(pkcs8) && self.output.substring(size(self.output.find(pkcs8))).trim() in chains
-          cites: "8ba76d0557 d9eef4c044 3c3e3efaba b70d3eaa7b"
+          cites: "8ba76d0557 d9eef4c044 3c3e3efaba b70d3eaa7b d61d97f96b"

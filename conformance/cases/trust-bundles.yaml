@@ -43,7 +43,7 @@
       dry: true
       steps:
         - {with: {spec.trustBundle: "${begin}${one}${end}"}, status: 200}
-        - {with: {spec.trustBundle: "${begin}A: b\n\n${one}${end}"}, invalid: spec.trustBundle, cites: "9d6f69089e"}
+        - {with: {spec.trustBundle: "${begin}A: b\n\n${one}${end}"}, invalid: spec.trustBundle, cites: "9d6f69089e e432a4dab7"}
 
 - id: documented/trust-bundles/names
   then: The name of a bundle begins with its signer exactly if it has one, and lists and watches can select by signer.

@@ -292,7 +292,12 @@ BEHAVIOUR("pods/certificates/are-renewed") {
   SignAllFor(t, authority, "p");
   AwaitPhase(t, "p", "Running");
   t.Step("three quarters of its life pass");
-  t.Sleep(52min);
+  t.Sleep(43min);
+  t.Cite("faafaae6c9");
+  for (const Value& request : t.MustList(kPodCertificateRequests))
+    t.Expect(!request["status"]["conditions"].empty(), "the kubelet does not ask again before beginRefreshAt");
+  t.Sleep(9min);
+  t.Cite("d61d97f96b faafaae6c9");
   SignAllFor(t, authority, "p");
   AwaitPhase(t, "p", "Succeeded");
 }
