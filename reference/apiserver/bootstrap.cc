@@ -153,6 +153,7 @@ void Bootstrap::Start(runtime::Task done) {
   }
   for (const Value& object : DefaultFlows()) {
     WatchForDeletion(object);
+    WatchForChangedFlow(object);
     objects.push_back(object);
   }
   for (const char* kind : {"FlowSchema", "PriorityLevelConfiguration"}) {
@@ -210,6 +211,15 @@ void Bootstrap::WatchForDeletion(const Value& object) {
   storage_.Cache(*key.kind).AddObserver([this, object, name = key.CacheKey()](const CacheEvent* event) {
     if (!event || event->type != ChangeType::kDeleted || event->key != name) return;
     env_.Post(alive_.Wrap([this, object] { Ensure(object, [] {}); }));
+  });
+}
+
+void Bootstrap::WatchForChangedFlow(const Value& object) {
+  const ObjectKey key = KeyOf(object);
+  storage_.Cache(*key.kind).AddObserver([this, object, name = key.CacheKey()](const CacheEvent* event) {
+    if (!event || event->type != ChangeType::kModified || event->key != name) return;
+    if (WithDefaultFlow(event->object, object) == event->object) return;
+    env_.After(kFlowMaintenance, alive_.Wrap([this, object] { Ensure(object, [] {}); }));
   });
 }
 

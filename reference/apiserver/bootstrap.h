@@ -33,6 +33,7 @@ class Bootstrap {
  private:
   void Ensure(const api::Value& object, runtime::Task done);
   void WatchForDeletion(const api::Value& object);
+  void WatchForChangedFlow(const api::Value& object);
   void WatchForStaleFlows(const api::Kind& kind);
   void DeleteStaleFlowLater(const api::Kind& kind, const api::Value& object);
 
