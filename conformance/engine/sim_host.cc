@@ -206,7 +206,8 @@ fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const Entry& e
   options.ingress = Needed(entry, "ingress") > 0;
   options.static_pods = Needed(entry, "static-pods") > 0;
   options.joining = Needed(entry, "joining-node") > 0;
-  options.cloud = Needed(entry, "cloud") > 0 || entry.id.starts_with("services/load-balancer/");
+  options.cloud =
+      Needed(entry, "cloud") + Needed(entry, "load-balancer") > 0 || entry.id.starts_with("services/load-balancer/");
   options.storage_driver = Needed(entry, "storage-driver") > 0;
   options.device_driver = Needed(entry, "device-driver") > 0;
   options.outside_identities = Needed(entry, "outside-identities") > 0;
