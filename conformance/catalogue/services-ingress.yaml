@@ -150,6 +150,15 @@
   needs: [ingress, nodes>=1]
   runs_on: [sim, process, remote]
 
+- id: services/ingress/balances-each-secure-host
+  level: should
+  source: ["https://kubernetes.io/docs/concepts/services-networking/ingress/#what-is-ingress"]
+  given: an Ingress with rules for two hosts, one of which has a TLS Secret and a Service with two pods
+  when: a client outside of the cluster sends requests for both hosts
+  then: each host reaches its own Service, and both pods answer the requests over HTTPS
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
+
 - id: services/ingress/takes-up-a-renewed-certificate
   level: should
   source: [UP:ING-11]

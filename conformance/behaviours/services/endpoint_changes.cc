@@ -78,6 +78,13 @@ BEHAVIOUR("services/endpoints/hold-a-thousand-addresses") {
   t.Cite("22582ae701 3f4600b16e 41f3f3d244 90b0503d24");
   t.EventuallyObject(kEndpoints, "s", "a thousand addresses, and the annotation that there are more",
                      holds(1000, "truncated"));
+  t.Cite("1b1930775b d267235b1d");
+  t.Eventually("several EndpointSlices hold all addresses", [&] {
+    size_t count = 0;
+    const std::vector<Value> slices = t.MustList(kEndpointSlices);
+    for (const Value& slice : slices) count += slice["endpoints"].size();
+    return slices.size() > 1 && count == kPodsOfWeb;
+  });
   t.EndCitation();
   t.MustDelete(kPods, "p0", {.grace_period_seconds = 0});
   t.Cite("0d0bdff683 5936c7eae4");

@@ -210,7 +210,7 @@ BEHAVIOUR("services/ingress/routes-by-host") {
                            WholeHost("blog." + DomainOf(t), "blog")});
   t.Cite(
       "36f70bf400 5ec65944a2 6e184c23c5 95e4c76867 964df76e44 c8f2d05ac0 cc2beb9e93 ecd5b207e9 f5ac0a586e f97ffa6cd4 "
-      "fa71a28f87");
+      "fa71a28f87 95efde4f8f");
   ExpectRoutes(t, Expose(t, IngressWith(rules)),
                {{{host}, "shop"},
                 {{"blog." + DomainOf(t)}, "blog"},
@@ -400,6 +400,20 @@ BEHAVIOUR("services/ingress/chooses-the-certificate-by-server-name") {
   const Value more = IngressTo("web").With({"spec", "tls"}, Arr({TlsEntry("example.org", "missing"), tls[0], tls[1]}));
   t.MustPatch(kIngresses, kIngressName, client::PatchType::kMerge, more);
   ExpectRoutes(t, ingress, {{{"example.org"}, "web"}, secure[0], secure[1]});
+}
+
+BEHAVIOUR("services/ingress/balances-each-secure-host") {
+  const std::string host = SiteOf(t);
+  const std::string blog = "blog." + DomainOf(t);
+  const SiteCertificate site = CertificateOf(t, host);
+  CreateApps(t, {"web", "blog"});
+  t.MustCreate(client::kPods, Server("second"));
+  t.MustCreate(client::kSecrets, TlsSecret("tls", site));
+  const Value rules = Arr({WholeHost(host, "web"), WholeHost(blog, "blog")});
+  t.Cite("dc10da1c65 517347ec19");
+  const Value ingress = Expose(t, IngressWith(rules).With({"spec", "tls"}, Arr({TlsEntry(host, "tls")})));
+  ExpectRoutes(t, ingress, {{{blog}, "blog"}});
+  for (const char* pod : {"web", "second"}) ExpectRoutes(t, ingress, {{{.host = host, .ca_pem = site.ca_pem}, pod}});
 }
 
 BEHAVIOUR("services/ingress/takes-up-a-renewed-certificate") {
