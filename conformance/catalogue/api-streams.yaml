@@ -63,6 +63,24 @@
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
+- id: api/streams/stdin-once-ends-with-the-first-client
+  level: must
+  source: ["STREAMS:03"]
+  given: two containers that read standard input, one of them with stdinOnce
+  when: a client attaches to each, sends text and disconnects
+  then: only the container with stdinOnce reads the end of its input, and it accepts input again after its restart
+  needs: [nodes>=1]
+  runs_on: [process, remote]
+
+- id: api/streams/stdin-once-of-an-ephemeral-container
+  level: must
+  source: ["STREAMS:03"]
+  given: two ephemeral containers that read standard input, one of them with stdinOnce
+  when: a client attaches to each, sends text and disconnects
+  then: only the container with stdinOnce reads the end of its input, and the other accepts a second client
+  needs: [nodes>=1]
+  runs_on: [process, remote]
+
 - id: api/streams/ports-are-forwarded-by-channels
   level: must
   source: ["STREAMS:05", "RM-2.1-13"]

@@ -67,6 +67,54 @@ void AwaitEnd(Context& t, const client::Socket& socket) {
   t.Eventually("the server ends the conversation", [&] { return socket.ended(); });
 }
 
+// Attaches to a container that runs `cat`, has two texts echoed, and disconnects.
+void TalkTo(Context& t, const std::string& container) {
+  const auto cat = Open(t, PodPath(t, "attach?stdin=true&stdout=true&container=" + container), "v4.channel.k8s.io");
+  for (const std::string text : {"one\n", "two\n"}) {
+    // The runtime may connect the output after the input, so the first echo can be lost.
+    t.Eventually(container + " echoes its input", [&] {
+      if (cat->Received(1).ends_with(text)) return true;
+      cat->Send(0, text);
+      t.Sleep(500ms);
+      return cat->Received(1).ends_with(text);
+    });
+  }
+}
+
+// The containers `once` and `kept` of the pod p, which run `cat`.
+Value Readers() {
+  const auto reader = [](std::string_view name) { return Container(name, {"cat"}).With("stdin", true); };
+  return Arr({reader("once").With("stdinOnce", true), reader("kept")});
+}
+
+Value StatusIn(Context& t, std::string_view list, std::string_view container) {
+  const Value pod = t.MustGet(kPods, "p");
+  for (const Value& status : pod["status"][list].items()) {
+    if (status["name"].AsString() == container) return status;
+  }
+  return {};
+}
+
+// Each reader gets a client. Only `once` then reads the end of its input.
+void ExpectInputEndsOnce(Context& t, std::string_view list) {
+  const auto is_first_run = [&](std::string_view name) {
+    const Value status = StatusIn(t, list, name);
+    return status["state"].Has("running") && status["restartCount"].AsInt() == 0;
+  };
+  const auto both_run = [&] { return is_first_run("once") && is_first_run("kept"); };
+  t.Eventually("both containers run", both_run, 120s);
+  t.Always("both wait for input", both_run, 2s);
+  TalkTo(t, "kept");
+  TalkTo(t, "once");
+  t.Eventually("the container with stdinOnce reads the end of its input", [&] {
+    const Value status = StatusIn(t, list, "once");
+    return status[status["state"].Has("terminated") ? "state" : "lastState"]["terminated"]["exitCode"] == Value(0);
+  });
+  TalkTo(t, "kept");
+  t.Always(
+      "the other container still waits for input", [&] { return is_first_run("kept"); }, 3s);
+}
+
 }  // namespace
 
 BEHAVIOUR("api/streams/watch-by-websocket-tells-the-same") {
@@ -184,6 +232,31 @@ BEHAVIOUR("api/streams/exec-takes-input-by-channel") {
       t.Eventually("the text comes back", [&] { return cat->Received(1) == "text"; });
     }
   });
+}
+
+BEHAVIOUR("api/streams/stdin-once-ends-with-the-first-client") {
+  if (t.cluster().Has("simulated-runtime")) t.NotApplicable("needs real containers");
+  t.KeepContainersAlive();
+  const Value readers = Readers();
+  t.MustCreate(kPods, PodOf("p", {readers[0], readers[1]}));
+  t.Cite("e51a5cfc38 45afc28188 8fce3f7e19 24e93ba4c8");
+  t.Once([&] {
+    ExpectInputEndsOnce(t, "containerStatuses");
+    t.EventuallyObject(
+        kPods, "p", "the container runs again",
+        [](const Value& pod) { return RestartsOf(pod, "once") == 1 && StatusOf(pod, "once")["state"].Has("running"); },
+        60s);
+    TalkTo(t, "once");
+  });
+}
+
+BEHAVIOUR("api/streams/stdin-once-of-an-ephemeral-container") {
+  if (t.cluster().Has("simulated-runtime")) t.NotApplicable("needs real containers");
+  StartEcho(t);
+  const Value patch = Obj({{"spec", Obj({{"ephemeralContainers", Readers()}})}});
+  t.Must(t.Patch(kPods, "p", PatchType::kStrategic, patch, "ephemeralcontainers"), "add the containers");
+  t.Cite("6fb6a210de 6a130a46a8 21370409e2 7e05e80589");
+  t.Once([&] { ExpectInputEndsOnce(t, "ephemeralContainerStatuses"); });
 }
 
 BEHAVIOUR("api/streams/ports-are-forwarded-by-channels") {

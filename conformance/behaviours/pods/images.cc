@@ -150,7 +150,7 @@ BEHAVIOUR("pods/image/a-new-one-restarts-sidecars-and-no-init-containers") {
   AwaitReadyPod(t, "p");
   SetImage(t, "p", "initContainers", "first");
   SetImage(t, "p", "initContainers", "side");
-  t.Cite("3cfe6ac2e8 451531f820 8fb1e83903 c7f5ff0770");
+  t.Cite("3cfe6ac2e8 451531f820 5d88b6f401 8fb1e83903 c7f5ff0770");
   const Value pod = AwaitRestart(t, "p", "side");
   t.ExpectEq(RestartsOf(pod, "first"), int64_t{0}, "restarts of the init container");
   t.ExpectEq(RestartsOf(pod, "c"), int64_t{0}, "restarts of the main container");
