@@ -38,8 +38,11 @@ bool NeedsCapability(const Entry& entry, std::string_view capability) {
   return std::ranges::any_of(entry.needs, [&](const Need& need) { return need.capability == capability; });
 }
 
-// A cluster has only one API for external metrics.
-bool ServesMetrics(const Entry& entry) { return entry.area() == "autoscaling" && NeedsCapability(entry, "disruption"); }
+// A cluster has only one API for each kind of metrics.
+bool ServesMetrics(const Entry& entry) {
+  const bool is_autoscaling = entry.area() == "autoscaling" || entry.id.starts_with("documented/autoscaler-");
+  return is_autoscaling && NeedsCapability(entry, "disruption");
+}
 
 // Tests of other areas look at what controllers put into a new namespace, or always leave traces in it.
 bool SharesNamespace(const Entry& entry) {
@@ -212,7 +215,8 @@ void GuestRun::CheckStuckNamespaces() {
 
 bool GuestRun::RunsAlone(const Entry& entry) const {
   // An API that is unavailable holds up the deletion of all namespaces, and these resizes take most of a shared node.
-  const bool disturbs_all = entry.id.starts_with("api/aggregation/") || entry.id.starts_with("pods/resize/");
+  const bool disturbs_all = entry.id.starts_with("api/aggregation/") || entry.id.starts_with("pods/resize/") ||
+                            entry.id.starts_with("documented/extension-servers/");
   return NeedsCapability(entry, "disruption") && (!options_.is_disposable || disturbs_all);
 }
 
