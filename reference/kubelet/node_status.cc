@@ -114,7 +114,7 @@ Value NodeStatus(const Value& node, const NodeOptions& options, const std::strin
                                 {"osImage", "Debian GNU/Linux 12 (bookworm)"},
                                 {"kernelVersion", options.kernel},
                                 {"kubeletVersion", KubernetesVersion(options.release)},
-                                {"kubeProxyVersion", KubernetesVersion(options.release)},
+                                {"kubeProxyVersion", options.release < 33 ? KubernetesVersion(options.release) : ""},
                                 {"containerRuntimeVersion", runtime_version},
                                 {"machineID", options.name},
                                 {"systemUUID", options.name},
