@@ -198,7 +198,7 @@ BEHAVIOUR("nodes/pressure/unused-images-go-before-pods") {
   const int64_t all = MegabytesOf(t, node, "ephemeral-storage");
   t.MustCreate(kPods, User("user", node, "fill", all - all * 15 / 100 - (bytes >> 20) + 2));
   AwaitCondition(t, node, "DiskPressure", "True", kDiskTaint);
-  t.Cite("09b85079a2 eb67d4b282 fbbd353174");
+  t.Cite("09b85079a2 278eb78c9d eb67d4b282 fbbd353174");
   t.Eventually(
       "the image is gone", [&] { return !is_there(images()); }, kSoon);
   t.Cite("09b85079a2");

@@ -376,7 +376,7 @@ BEHAVIOUR("scheduling/score/weights-of-preferences-add-up") {
       const Value pod = PodForLabel("", "test", t.ns()).With({"spec", "affinity", kind, kPreferredTerms}, terms);
       t.Cite(
           "018b8ccdb3 3111830637 3163856d05 37fe24c9f6 545b91ab4f 89b1327f22 c51489a2ba c7d1a9da04 e52f4fee0b "
-          "eaee53fc55 f3e803ef51 f80b7684de");
+          "eaee53fc55 f3e803ef51 f80b7684de fa4a8b8a6f 885f7f663d");
       t.ExpectEq(ExpectFit(t, pod), (weight < 59) == (kind == "podAntiAffinity") ? second : first,
                  std::string(kind) + " with the weights 59 and " + std::to_string(weight));
       t.EndCitation();

@@ -118,7 +118,7 @@ BEHAVIOUR("scheduling/taints/a-wish-decides-among-nodes") {
   }
   for (const char* name : {"a", "b", "c", "d"}) {
     t.MustCreate(kPods, PodForLabel(name, "mark", both));
-    t.Cite("2dc8f77aff d1610df16e");
+    t.Cite("028d321b45 2dc8f77aff d1610df16e");
     t.ExpectEq(AwaitBound(t, name), name[0] == 'd' ? last : open, "the node of " + std::string(name));
     t.EndCitation();
   }
