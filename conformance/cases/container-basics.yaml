@@ -127,7 +127,7 @@
       exec: Pod/a
       run: [cat, /proc/mounts]
       expect: "['s', 'm'].all(d, self.output.matches(' /' + d + ' tmpfs [^ ]*noswap'))"
-      cites: "b091d1930a 8ca32c296d"
+      cites: "b091d1930a 8ca32c296d f31d87be5c"
 - id: documented/container-basics/delayed-liveness
   then: An initial delay or an unfinished startup probe holds a liveness probe back.
   needs: [nodes, real-containers]
