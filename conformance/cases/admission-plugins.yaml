@@ -105,17 +105,19 @@
     - webhook: allow
       answer: >-
         {'allowed': true, 'patch': [{'op': 'add', 'path': '/metadata/labels',
-        'value': {'kept': 'webhook', 'added': 'webhook', 'topology.kubernetes.io/zone': 'z'}}]}
+        'value': {'kept': 'webhook', 'added': 'webhook', 'topology.kubernetes.io/zone': 'z', 'topology.kubernetes.io/region': 'r'}}]}
     - create: MutatingWebhookConfiguration/${own}
       with: [{webhooks.0: *hook}, {webhooks.0.rules.0.resources: [pods/binding, podtemplates]}]
     - {create: PodTemplate/a, dry: true, wait: true, has: {metadata.labels.added: webhook}}
     - create: Pod/a
       with:
         metadata.labels.kept: pod
-        spec.containers.c.env: [{name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}]
+        spec.containers.c.env:
+          - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
+          - {name: REGION, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/region']"}}}
     - {get: Pod/a, wait: 60s, has: {status.phase: Running}}
     - {get: Pod/a, has: {metadata.labels: {kept: webhook, added: webhook}}, cites: "815b15ecbe"}
-    - {exec: Pod/a, run: [env, ZONE], has: {output: "z\n"}, cites: "5294af5e25"}
+    - {exec: Pod/a, run: [env, ZONE, REGION], has: {output: "z\nr\n"}, cites: "5294af5e25 7df048feaf"}
 - id: documented/admission-plugins/topology-labels
   then: A pod gets the zone and the region of the node to which it is bound.
   since: "1.35"

@@ -118,7 +118,11 @@
       create: ConfigMap/slow
       dry: true
       expect: ["size(hook.reviews.filter(r, r.request.name == 'slow')) >= 8", "timestamp(now) - timestamp(start) < duration('15s')"]
-      cites: "ef81b851e6"
+      cites: "ef81b851e6 cd1153aa28"
+    - {webhook: veto, answer: "{'allowed': false}"}
+    - update: ValidatingWebhookConfiguration/${own}
+      with: [{webhooks.4.clientConfig: null}, {webhooks.4.clientConfig: "${veto.clientConfig}"}]
+    - {create: ConfigMap/a, dry: true, wait: true, status: 400, cites: "cd1153aa28"}
 
 - id: documented/webhook-effects/mutated-pods
   then: The built-in plugins complete a container that a webhook adds, and a pod that a webhook makes invalid is rejected.
