@@ -287,6 +287,20 @@
         - {let: {want: {tolerations: [{key: pool, operator: Exists}]}, gets: [pooled]}, steps: *granted, cites: "c033275b78 3a44758492"}
         - {let: {want: {tolerations: [{key: device, operator: Exists}]}, gets: ["${own}"]}, steps: *granted, cites: "8feb2e4027 3a44758492"}
 
+- id: documented/device-taints/rule-for-all-devices
+  then: A rule with an empty selector taints the devices of every driver.
+  since: "1.37"
+  needs: [disruption]
+  leaveAlone: [scheduling]
+  steps:
+    - *node
+    - {create: "DeviceTaintRule/${own}", from: {spec: {deviceSelector: {}, taint: {key: k, effect: NoSchedule}}}}
+    - each: [a, b]
+      steps:
+        - {let: {devices: [{name: "${item}"}]}, steps: *offer}
+        - {let: {want: {}}, steps: *refused, cites: "7612516854"}
+        - {let: {want: {tolerations: [{key: k, operator: Exists}]}, gets: ["${item}"]}, steps: *granted, cites: "7612516854"}
+
 - id: documented/device-taints/rule-evicts
   then: A rule with the effect NoExecute evicts pods like a taint in a slice.
   since: "1.37"
