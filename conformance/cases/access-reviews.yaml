@@ -247,6 +247,11 @@
       wait: true
       expect: ["self.status.evaluationError.contains(own)", "self.status.resourceRules.exists(r, r.resources == ['things'])"]
       cites: "8aed6092e4 b20b22a64f 020fb382ed"
+    - create: SubjectAccessReview
+      with: [*list-things, {spec.resourceAttributes.verb: delete}]
+      wait: true
+      expect: ["!self.status.allowed", "self.status.reason.contains(own)"]
+      cites: "41152e68b8"
 
 - id: documented/access-reviews/binding-follows-its-role
   then: A ClusterRoleBinding grants whatever its role contains at the moment, even if the role is created later.

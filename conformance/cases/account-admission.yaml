@@ -2,7 +2,8 @@
   then: The name of an account must be a DNS subdomain, and a pod's account has an alias field and cannot be changed.
   steps:
     - {create: ServiceAccount/a.b-1, status: 200, cites: "3ef40cb155"}
-    - {each: [A, a_b, -a, "a..b"], create: "ServiceAccount/${item}", dry: true, invalid: metadata.name, cites: "3ef40cb155"}
+    - {each: [A, a_b, -a, "a..b", "${lists.range(254).map(i, 'a').join()}"], create: "ServiceAccount/${item}", dry: true,
+       invalid: metadata.name, cites: "3ef40cb155"}
     - each: [serviceAccount, serviceAccountName]
       create: Pod/a
       dry: true

@@ -15,7 +15,7 @@
         - {with: {spec.matchConstraints: null}, invalid: spec.matchConstraints, cites: "bc60441110"}
         - {with: {spec.matchConstraints.resourceRules: null}, invalid: spec.matchConstraints.resourceRules, cites: "f90d0d445c"}
         - with: {spec.validations: null}
-          cites: "553260e0f7 5eb0fd5092"
+          cites: "5eb0fd5092"
           steps: [{invalid: spec.validations}, {with: {spec.auditAnnotations: [{key: a, valueExpression: "'a'"}]}, status: 200}]
         - {with: {spec.validations: [{message: a}]}, invalid: "spec.validations[0].expression", cites: "4f5f0300c0"}
         - {with: {spec.validations.0.expression: "1 +"}, invalid: "spec.validations[0].expression", cites: "d8b5336d12"}
@@ -366,3 +366,25 @@
         - {status: 200}
         - {with: {spec.paramKind: {apiVersion: v1, kind: ConfigMap}}, invalid: spec.paramKind, cites: "dd0f74f932"}
         - {with: {spec.paramKind: {apiVersion: "${own}.example.com/v1", kind: Thing}}, invalid: spec.paramKind, cites: "cebaf3c85a"}
+    - {update: "ClusterRole/${own}", with: {rules.1.resources: ["*"]}}
+    - <<: *validating
+      create: ValidatingAdmissionPolicy/${own}-b
+      as: {user: "${own}"}
+      steps: [{with: {spec.paramKind: {apiVersion: "${own}.example.com/v1", kind: Thing}}, wait: true, status: 200, cites: "cebaf3c85a"}]
+
+- id: documented/admission-policy-fields/omitted-selectors-and-parameters
+  then: A binding without selectors matches any object, and its action for missing parameters decides about the request.
+  steps:
+    - {<<: *validating, dry: false, with: {spec.paramKind: {apiVersion: v1, kind: ConfigMap}}, steps: [{status: 200}]}
+    - create: ValidatingAdmissionPolicyBinding/${own}
+      from: {spec: {policyName: "${own}", validationActions: [Deny], matchResources: {resourceRules: [*rule]}}}
+      with: {spec.paramRef: {name: none, namespace: "${ns}", parameterNotFoundAction: Deny}}
+    - each: [{}, {a: b}]
+      create: ConfigMap/a
+      dry: true
+      with: {metadata.labels: "${item}"}
+      wait: true
+      status: 422
+      cites: "c01d48171f 9b6b04ab05 dd3912b2dd"
+    - {update: "ValidatingAdmissionPolicyBinding/${own}", with: {spec.paramRef.parameterNotFoundAction: Allow}}
+    - {create: ConfigMap/a, dry: true, wait: true, status: 200, cites: "c01d48171f"}

@@ -170,6 +170,7 @@
 - id: documented/api-discovery/component-conditions
   then: The only condition of a component is whether it is healthy.
   steps:
+    - {request: GET /api/v1/componentstatuses, expect: "size(self.body.items) > 0", otherwise: the cluster reports no components}
     - request: GET /api/v1/componentstatuses
       expect: self.body.items.all(i, i.conditions.all(c, c.type == 'Healthy' && c.status in ['True', 'False', 'Unknown']))
       cites: "9bf89eb7e8 5916627796"
@@ -212,3 +213,34 @@
   then: A user without rights may ask for the health of the API server as a whole, but not for a single check.
   steps:
     - {each: [[healthz, 200], [healthz/ping, 403]], request: "GET /${item[0]}", as: {user: "${own}"}, wait: true, status: "${item[1]}"}
+- id: documented/api-discovery/every-built-in-resource
+  then: Each resource of the stable built-in groups has a path and a schema in both OpenAPI versions, and is listed as JSON.
+  steps:
+    - {request: GET /openapi/v2}
+    - let:
+        paths: ${self.body.paths.map(p, p)}
+        kinds: ${self.body.definitions.map(d, d)}
+    - each: >-
+        ${['api/v1'] + ['apps/v1', 'autoscaling/v1', 'autoscaling/v2', 'batch/v1', 'policy/v1'].map(g, 'apis/' + g) +
+        ['admissionregistration', 'apiextensions', 'apiregistration', 'authentication', 'authorization', 'certificates', 'coordination',
+        'discovery', 'events', 'flowcontrol.apiserver', 'networking', 'node', 'rbac.authorization', 'scheduling', 'storage']
+        .map(g, 'apis/' + g + '.k8s.io/v1')}
+      let: {group: "${item}"}
+      steps:
+        - {request: "GET /${group}"}
+        - let:
+            ends: "${self.body.resources.map(r, '/' + r.name.replace('/', '/{name}/'))}"
+            main: "${self.body.resources.filter(r, !r.name.contains('/'))}"
+        - request: GET /openapi/v3/${group}
+          expect:
+            - ends.all(e, self.body.paths.exists(p, p.endsWith(e)))
+            - cel.bind(here, paths.filter(p, p.startsWith('/' + group + '/')), ends.all(e, here.exists(p, p.endsWith(e))))
+            - main.all(r, self.body.components.schemas.exists(d, d.endsWith('.' + r.kind) && d in kinds))
+          cites: "262ff9dd3c 4dc0efdd89"
+        - each: ${main}
+          cites: "4971f21ada"
+          steps:
+            - if: "'list' in item.verbs"
+              request: GET /${group}/${item.name}?limit=1
+              accept: application/json
+              has: {headers.content-type: application/json, body.kind: "${item.kind}List"}

@@ -245,7 +245,6 @@
       wait: true
       has: {data: {a: "3", b: "2"}}
       expect: "self.metadata.managedFields.exists(m, m.manager == 'first' && m.fieldsV1 == {'f:data': {}})"
-      cites: "10fd4b4c81"
 - id: documented/api-writes/order-of-checks
   then: A request is authenticated, then authorized, and only a write is then admitted.
   steps:

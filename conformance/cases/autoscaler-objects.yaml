@@ -19,7 +19,7 @@
     - create: HorizontalPodAutoscaler/a
       dry: true
       with: [*plain, {spec.minReplicas: 0}]
-      cites: "6b8b5715d0 c786b78432"
+      cites: "6b8b5715d0"
       steps:
         - with:
             spec.metrics:
@@ -33,6 +33,14 @@
           status: 200
         - {with: {spec.metrics: [&pods {type: Pods, pods: {metric: {name: m}, target: *average}}]}, invalid: spec.metrics}
         - {with: {spec.metrics: [&resource {type: Resource, resource: {name: cpu, target: *average}}]}, invalid: spec.metrics}
+    - each: [[*external, 200], [*object, 200], [*pods, 422]]
+      steps:
+        - {create: "HorizontalPodAutoscaler/${item[0].type.lowerAscii()}", with: [*plain, {spec.metrics: ["${item[0]}"]}]}
+        - update: HorizontalPodAutoscaler/${item[0].type.lowerAscii()}
+          apiVersion: autoscaling/v1
+          with: {spec.minReplicas: 0}
+          status: ${item[1]}
+          cites: "c786b78432"
 - id: documented/autoscaler-objects/metric-sources
   then: A metric has one of five types and only the field of that type. A resource has either a utilization or a value as its target.
   steps:
@@ -157,10 +165,10 @@
   steps:
     - {create: Deployment/a, with: [*idle, {spec.replicas: 0}]}
     - {create: HorizontalPodAutoscaler/a, with: [*plain, {spec.minReplicas: 2, spec.metrics: [*container]}]}
-    - {get: HorizontalPodAutoscaler/a, wait: 60s, has: {status.conditions.ScalingActive.status: "False"}, cites: "99853936db"}
-    - {get: Deployment/a, stays: 2s, has: {spec.replicas: 0}, cites: "99853936db"}
+    - {get: HorizontalPodAutoscaler/a, wait: 60s, has: {status.conditions.ScalingActive.status: "False"}}
+    - {get: Deployment/a, stays: 2s, has: {spec.replicas: 0}}
     - {update: Deployment/a/scale, with: {spec.replicas: 1}}
-    - {get: Deployment/a, wait: 60s, has: {spec.replicas: 2}, cites: "99853936db"}
+    - {get: Deployment/a, wait: 60s, has: {spec.replicas: 2}}
 - id: documented/autoscaler-objects/conditions
   then: An autoscaler cannot scale a DaemonSet. Its condition gets a new transition time when it is given a target that can be scaled.
   steps:

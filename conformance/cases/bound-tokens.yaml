@@ -134,9 +134,9 @@
         - {delete: "${kind}/${name}"}
         - {<<: *accepted, wait: true, cites: "551bd01490"}
         - let: {tokens: "${tokens + [unused.status.token]}"}
-    - sleep: 12s
+    - sleep: 35s
     - {<<: *accepted, each: "${tokens}", with: {spec.token: "${item}"}, cites: "551bd01490"}
-    - sleep: 50s
+    - sleep: 27s
     - {<<: *refused, each: "${tokens}", with: {spec.token: "${item}"}, wait: 5s, cites: "bd380cec5e 8427d074e3 551bd01490"}
     - {each: [Pod, Secret, ServiceAccount], patch: "${item}/${item.lowerAscii()}", body: {metadata: {finalizers: null}}}
 
@@ -170,7 +170,7 @@
     - each: [{has: [pod, node]}]
       let: {objects: {pod: "${pod.metadata}", node: "${node.metadata}", serviceaccount: "${account.metadata}"}}
       expect: [*names-objects, *standard-claims]
-      cites: "6c06280599 0a897d8816"
+      cites: "6c06280599 0a897d8816 019e050219"
     - as: {token: "${jwt}"}
       cites: "c91417dec2 890fb12989 0a897d8816 5abc7e2375 3ce889b573"
       steps:

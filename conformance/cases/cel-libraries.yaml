@@ -199,7 +199,7 @@
     - {<<: *check, steps: [{with: {data.fact: sign}, cites: "b6e68b089c"}, {with: {data.fact: chain}, cites: "7bc009e005"}]}
 
 - id: documented/cel-libraries/available-everywhere
-  then: The libraries of Kubernetes can be used in the rules of CRDs, in admission policies and in the match conditions of webhooks.
+  then: The libraries of Kubernetes can be used in the rules of CRDs, admission policies, device selectors and match conditions.
   steps:
     - let:
         cel: >-
@@ -224,3 +224,13 @@
                 matchConditions: [{name: a, expression: "${cel}"}]
                 sideEffects: None
                 admissionReviewVersions: [v1]
+        - if: release >= 34
+          create: DeviceClass/${own}
+          from: {spec: {selectors: [{cel: {expression: "${cel}"}}]}}
+        - if: release >= 36
+          create: MutatingAdmissionPolicy/${own}
+          from:
+            spec:
+              matchConstraints: {resourceRules: "${rules}", namespaceSelector: "${scope}"}
+              reinvocationPolicy: Never
+              mutations: [{patchType: JSONPatch, jsonPatch: {expression: "[JSONPatch{op: 'add', path: '/immutable', value: ${cel}}]"}}]

@@ -67,21 +67,21 @@
           expect: >-
             self.status.containerStatuses.exists(c, c.name == 'c' && sets.equivalent(c.user.linux.supplementalGroups, [2000, 3000, 4000]))
 - id: documented/container-identity/change-policy-and-ephemeral-volumes
-  then: With either fsGroupChangePolicy, all files of a Secret, a ConfigMap and an emptyDir volume get the fsGroup.
+  then: With either fsGroupChangePolicy or none, all files of a Secret, a ConfigMap and an emptyDir volume get the fsGroup.
   needs: [real-containers]
   steps:
     - {create: Secret/a, from: {stringData: {a: a}}}
     - {create: ConfigMap/a, from: {data: {a: a}}}
-    - each: [Always, OnRootMismatch]
-      create: Pod/${item.lowerAscii()}
+    - each: [[always, Always], [onrootmismatch, OnRootMismatch], [unset, null]]
+      create: Pod/${item[0]}
       with:
-        spec.securityContext: {fsGroup: 2000, fsGroupChangePolicy: "${item}"}
+        spec.securityContext: {fsGroup: 2000, fsGroupChangePolicy: "${item[1]}"}
         spec.volumes:
           - {name: e, emptyDir: {}}
           - {name: s, secret: {secretName: a, defaultMode: 256, items: &deep [{key: a, path: d/a}]}}
           - {name: m, configMap: {name: a, defaultMode: 256, items: *deep}}
         spec.containers.c.volumeMounts: [{name: e, mountPath: /e}, {name: s, mountPath: /s}, {name: m, mountPath: /m}]
-    - each: [always, onrootmismatch]
+    - each: [always, onrootmismatch, unset]
       steps:
         - {get: "Pod/${item}", wait: 60s, has: {status.phase: Running}}
         - exec: Pod/${item}
@@ -215,7 +215,7 @@
     - each: [[a, fs.mqueue.msg_default, "10"], [c, vm.kubeproof_none, "0"]]
       create: Pod/${item[0]}
       with: {spec.securityContext.sysctls: [{name: "${item[1]}", value: "${item[2]}"}]}
-    - {get: Pod/a, wait: 60s, has: &refused {status.phase: Failed, status.reason: SysctlForbidden}, cites: "40400891f8"}
+    - {get: Pod/a, wait: 60s, has: &refused {status.phase: Failed, status.reason: SysctlForbidden}, cites: "40400891f8 8c6d4feea3"}
     - {get: Pod/c, wait: 60s, has: *refused, cites: "ab4ae20147"}
 - id: documented/container-identity/shared-context
   then: The containers of a pod share its network, IPC and hostname, which differ from those of another pod, but not processes or files.

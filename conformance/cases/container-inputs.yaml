@@ -62,10 +62,12 @@
               - {name: S, valueFrom: {secretKeyRef: {name: a, key: a}}}
               - {name: P, value: plain}
           - {name: d, image: test, args: [env, HOSTNAME, KUBERNETES_PORT]}
+          - {name: own, image: test, command: [/testpod], args: [echo, a]} # This fails as arguments of the image's entry point.
           - {name: e, image: test, args: [env, B], env: [{name: A, value: a}, {name: B, value: "$(A) $$(A) $$(NONE)"}]}
-    - {get: Pod/a, wait: 60s, has: {status.phase: Succeeded}}
+    - {get: Pod/a, wait: 60s, expect: "self.status.phase in ['Succeeded', 'Failed']"}
     - logs: Pod/a
       steps:
+        - {container: own, has: {text: "a\n"}, cites: "2c48da3734 5ee96f0792"}
         - {has: {text: "map secret plain $P $(P) $(NONE)\n"}, cites: "2c48da3734 5ee96f0792 3c684d7fe4 1663f90270"}
         - {container: d, expect: "self.text.matches('^a\\ntcp://.+:[0-9]+\\n$')", cites: "90c8c68715 5ee96f0792"}
         - {container: e, has: {text: "a $(A) $(NONE)\n"}, cites: "fdf2a630fc"}

@@ -28,8 +28,9 @@
         more: "${int(bounded.output.find('cpu.(shares|weight): [0-9]+').split(' ')[1])}"
         less: "${int(free.output.find('cpu.(shares|weight): [0-9]+').split(' ')[1])}"
       note: the weights of cgroup v2 are not linear in the request
-      expect: ["more > less", "!free.output.contains('cpu.shares') || more - 2 * less in [0, 1, 2]"]
-      cites: "2a0f19e3bf dd78a72b5f 717cba51a5 2b3458ab6f 466cc60db9"
+      expect: more > less
+      cites: "2a0f19e3bf dd78a72b5f 466cc60db9 96d3ef24c6"
+    - {if: "free.output.contains('cpu.shares')", expect: "more - 2 * less in [0, 1, 2]", cites: "717cba51a5 2b3458ab6f"}
     - {logs: Pod/a, container: half, wait: true, has: {text: "24 MB\n"}, cites: "6ff89ca2fa ab9b8dfab0"}
 - id: documented/container-limits/best-effort
   then: A BestEffort container has no bounds, and can use memory that it has not requested.
@@ -164,7 +165,7 @@
           let: &group {group: "${'pod' + pod.metadata.uid.replace('-', '.') + '(.slice)?\"'}"}
           expect: &reported >-
             item[1].all(m, double(self.text.find('container_spec_' + m[0] + '[{].*' + group + '.*').split(' ')[1]) == double(m[1]))
-          cites: "312540747b 3bb2d5de00 0ff0f4f64f a5ab87d6d6"
+          cites: "312540747b 3bb2d5de00 0ff0f4f64f a5ab87d6d6 d7a9fcd2a8 062bb57b01"
         - if: item[0] == 'a'
           note: the init container requests 125m, and the others together only 40m
           request: *metrics

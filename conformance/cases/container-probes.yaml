@@ -193,7 +193,7 @@
         spec.restartPolicy: ${item}
         spec.containers.c.startupProbe: {tcpSocket: *closed, periodSeconds: 2, failureThreshold: 4}
         spec.containers.1: {name: d, image: test}
-    - cites: "84b4c40658 bc181b1f39 288a856dba 17ba10411f"
+    - cites: "84b4c40658 bc181b1f39 288a856dba 17ba10411f 233d274749"
       steps:
         - get: Pod/always
           wait: 60s
@@ -278,7 +278,7 @@
     - *ready
     - {watch: Pod/a, save: changes}
     - &sicken {exec: Pod/a, run: [get, "localhost:8080/set/healthz/500"]}
-    - {get: Pod/a, wait: 60s, has: {status.containerStatuses.c.restartCount: 1}, cites: "2240f3bd7f 17ba10411f"}
+    - {get: Pod/a, wait: 60s, has: {status.containerStatuses.c.restartCount: 1}, cites: "2240f3bd7f 17ba10411f ed1609b127"}
     - expect: >-
         changes.exists(e, e.object.status.containerStatuses.exists(c, c.name == 'c' && !c.ready && c.restartCount == 0 &&
         has(c.state.running)))
@@ -311,6 +311,8 @@
            spec.containers.c.livenessProbe.terminationGracePeriodSeconds: 1}}
         - {create: Pod/zero, dry: true, with: {spec.containers.c.livenessProbe.terminationGracePeriodSeconds: 0},
            invalid: "spec.containers[0].livenessProbe", cites: "0ba17c1df8"}
+        - {create: Pod/unset, dry: true, with: {spec.terminationGracePeriodSeconds: null}, has: {spec.terminationGracePeriodSeconds: 30},
+           cites: "0ba17c1df8"}
     - wait: 60s
       has: {status.containerStatuses.c.state.terminated.exitCode: 137}
       expect: >-
@@ -364,3 +366,17 @@
     - {create: Pod/a, with: {spec.containers.c: {args: *server, readinessProbe: *port}}}
     - *ready
     - {get: Pod/a, stays: 2s, has: {status.conditions.Ready.lastProbeTime: null, status.conditions.ContainersReady.lastProbeTime: null}}
+- id: documented/container-probes/failures-in-a-row
+  then: A container stays ready while successes interrupt the failures of its probe, and is not ready after enough failures in a row.
+  needs: [real-containers]
+  steps:
+    - create: Pod/a
+      with:
+        spec.containers.c: {args: *server, readinessProbe: {periodSeconds: 1, timeoutSeconds: 10, failureThreshold: 11, httpGet: *health}}
+    - *ready
+    - each: [1, 2, 3]
+      steps:
+        - *sicken
+        - {get: Pod/a, stays: 4500ms, has: {status.containerStatuses.c.ready: true}, cites: "233d274749"}
+        - {if: item < 3, steps: [{exec: Pod/a, run: [get, "localhost:8080/set/healthz/200"]}, {sleep: 3s}]}
+    - {get: Pod/a, wait: 60s, has: {status.containerStatuses.c: *unready}, cites: "233d274749"}

@@ -312,3 +312,26 @@
       wait: 60s
       expect: "self.exitCode == 0 && size(self.output.findAll('canary')) >= 15 && size(self.output.findAll('canary')) <= 35"
       cites: "2fbd286295"
+- id: documented/container-restarts/init-container-cannot-start
+  then: An init container that the runtime cannot start is tried again, unless the pod's policy is Never.
+  needs: [real-containers]
+  steps:
+    - each: [OnFailure, Never]
+      create: Pod/${item.lowerAscii()}
+      with: {spec.restartPolicy: "${item}", spec.initContainers: [{name: i, image: test, command: [/none]}]}
+    - wait: 60s
+      cites: "5bd918a11e"
+      steps:
+        - {get: Pod/onfailure, expect: "self.status.initContainerStatuses.exists(c, c.name == 'i' && c.restartCount > 0)"}
+        - {get: Pod/never, has: {status.phase: Failed, status.initContainerStatuses.i.restartCount: 0}}
+- id: documented/container-restarts/init-container-rules
+  then: A rule restarts an init container whose own policy is Never.
+  since: "1.35"
+  needs: [nodes]
+  steps:
+    - create: Pod/a
+      with: {spec.initContainers: [{name: i, image: test, args: [exit, "42"], restartPolicy: Never, restartPolicyRules: *rules}]}
+    - get: Pod/a
+      wait: 60s
+      expect: "self.status.initContainerStatuses.exists(c, c.name == 'i' && c.restartCount > 0)"
+      cites: "5c7dae8462"

@@ -192,11 +192,15 @@
       has: {status: {observedGeneration: 2, updatedNumberScheduled: 1}}
       expect: self.status.numberAvailable == self.status.desiredNumberScheduled - 1
       cites: "e4018b15f6"
+    - {update: DaemonSet/a, with: {spec.template.spec.containers.c: {image: "${image}", workingDir: /}}}
+    - *rolled
     - let: {seen: "${events}"}
-      note: the new pod appears only after an old one has stopped or gone
+      note: a pod appears only after each earlier one of its node has stopped or gone
       expect: >-
-        cel.bind(added, lists.range(size(seen)).filter(i, seen[i].object.metadata.labels['pod-template-generation'] == '2')[0],
-        lists.range(added).exists(i, seen[i].type == 'DELETED' || seen[i].object.status.phase in ['Succeeded', 'Failed']))
+        cel.bind(added, lists.range(size(seen)).filter(i, seen[i].type == 'ADDED'), size(added) >= 4 && added.all(later,
+        added.filter(i, i < later && seen[i].object.spec.affinity == seen[later].object.spec.affinity).all(earlier,
+        lists.range(later).exists(i, seen[i].object.metadata.uid == seen[earlier].object.metadata.uid &&
+        (seen[i].type == 'DELETED' || seen[i].object.status.phase in ['Succeeded', 'Failed'])))))
       cites: "aadacb02c2"
 - id: documented/controller-basics/budget-of-a-stateful-set
   then: With three replicas of which two must stay, one eviction is granted, and none while a replica is unhealthy.

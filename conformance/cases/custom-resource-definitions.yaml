@@ -27,7 +27,8 @@
       steps:
         - {with: {metadata.name: b, kind: Thing}, invalid: kind, cites: "d2add5d117"}
         - {with: {metadata.name: a.b-c}, status: 200, cites: "64d11351ed"}
-        - {each: [A, a_b, "a:b", -a], with: {metadata.name: "${item}"}, invalid: metadata.name, cites: "64d11351ed 3f05e22983"}
+        - {each: [A, a_b, "a:b", -a, "${lists.range(254).map(i, 'a').join()}"], with: {metadata.name: "${item}"}, invalid: metadata.name,
+           cites: "64d11351ed 3f05e22983"}
 
 - id: documented/custom-resource-definitions/cluster-scope
   then: The objects of a cluster-scoped CRD have no namespace, and are not served below one.

@@ -113,11 +113,11 @@
     - {update: DaemonSet/b, with: {spec.template.metadata.labels.v: "3"}}
     - {list: Pod, labels: app=a, wait: true, has: {items: [{metadata: {labels: {v: "3"}}}]}}
 - id: documented/daemonset-pods/unavailable-pod-ignores-surge
-  then: When the surge is used up, a node whose old pod stops being ready still gets a new pod at once.
+  then: When the surge is used up, a node whose old pod stops being ready or is evicted still gets a new pod at once.
   needs: [disruption]
   leaveAlone: [scheduling]
   steps:
-    - each: [a, b]
+    - each: [a, b, c]
       steps:
         - &register
           create: Node/${own}-${item}
@@ -131,16 +131,19 @@
       with:
         - &onMine {spec.template.spec: {nodeSelector: {kubeproof: "${own}"}, tolerations: [*mine], terminationGracePeriodSeconds: 0}}
         - {spec.template.spec.schedulerName: nobody, spec.updateStrategy.rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
-    - {list: Pod, wait: true, save: pods, expect: "size(self.items) == 2"}
+    - {list: Pod, wait: true, save: pods, expect: "size(self.items) == 3"}
     - each: ${pods.items}
       patch: Pod/${item.metadata.name}/status
       body: {status: {phase: Running, conditions: [{type: Ready, status: "True", lastTransitionTime: "${now}"}]}}
-    - {get: DaemonSet/a, wait: true, has: {status.numberAvailable: 2}}
+    - {get: DaemonSet/a, wait: true, has: {status.numberAvailable: 3}}
     - {update: DaemonSet/a, with: {spec.template.metadata.labels.v: "2"}}
     - {list: Pod, labels: v=2, wait: true, stays: 1s, save: surged, expect: "size(self.items) == 1"}
-    - patch: Pod/${pods.items.filter(p, p.spec.affinity != surged.items[0].spec.affinity)[0].metadata.name}/status
+    - let: {waiting: "${pods.items.filter(p, p.spec.affinity != surged.items[0].spec.affinity).map(p, p.metadata.name)}"}
+      patch: Pod/${waiting[0]}/status
       body: {status: {conditions: [{type: Ready, status: "False"}]}}
     - {list: Pod, labels: v=2, wait: true, expect: "size(self.items) == 2", cites: "9da866ef01"}
+    - {create: "Pod/${waiting[1]}/eviction", from: {apiVersion: policy/v1, kind: Eviction, metadata: {name: "${waiting[1]}"}}}
+    - {list: Pod, labels: v=2, wait: true, expect: "size(self.items) == 3", cites: "9da866ef01"}
 - id: documented/daemonset-pods/nodes-under-pressure
   then: Daemon pods are scheduled onto a node under pressure, and onto one without a network only if they use the host network.
   needs: [disruption]

@@ -129,7 +129,7 @@
         - {each: [[clusterrole-aggregation-controller, clusterroles]], cites: "3ebf757ee7 62deb0300b"}
         - {each: [[cronjob-controller, cronjobs]], cites: "bceaeecbd1 62deb0300b"}
         - {each: [[daemon-set-controller, daemonsets]], cites: "370ef2e447 62deb0300b"}
-        - {each: [[deployment-controller, deployments]], cites: "5d8724bfc3 62deb0300b"}
+        - {each: [[deployment-controller, deployments]], cites: "5d8724bfc3 62deb0300b 0b80e3f254"}
         - {each: [[disruption-controller, poddisruptionbudgets]], cites: "d4e88400db 62deb0300b"}
         - {each: [[endpoint-controller, endpoints]], cites: "5c4fde33d7 62deb0300b"}
         - {each: [[expand-controller, persistentvolumeclaims]], cites: "2756bdaed7 62deb0300b"}
@@ -159,10 +159,16 @@
       list: ${item}
       labels: kubernetes.io/bootstrapping=rbac-defaults
       expect: >-
-        (['cluster-admin'] + (item == 'ClusterRole' ? ['admin', 'edit', 'view', 'system:auth-delegator', 'system:kubelet-api-admin'] : []) +
+        (['cluster-admin'] + (item != 'ClusterRole' ? [] : ['admin', 'edit', 'view'] +
+         ['auth-delegator', 'kubelet-api-admin', 'heapster', 'kube-aggregator', 'node-bootstrapper', 'node-problem-detector',
+          'persistent-volume-provisioner', 'aggregate-to-admin', 'aggregate-to-edit', 'aggregate-to-view'].map(n, 'system:' + n)) +
          ['basic-user', 'discovery', 'public-info-viewer', 'monitoring', 'kube-scheduler', 'volume-scheduler', 'kube-controller-manager',
-          'node', 'node-proxier', 'kube-dns', 'service-account-issuer-discovery', 'controller:deployment-controller',
-          'controller:job-controller', 'controller:namespace-controller'].map(n, 'system:' + n))
+          'node', 'node-proxier', 'kube-dns', 'service-account-issuer-discovery'].map(n, 'system:' + n) +
+         ['attachdetach', 'certificate', 'clusterrole-aggregation', 'cronjob', 'daemon-set', 'deployment', 'disruption', 'endpoint',
+          'expand', 'job', 'namespace', 'node', 'pv-protection', 'pvc-protection', 'replicaset', 'replication', 'resourcequota', 'route',
+          'service-account', 'service', 'statefulset', 'ttl'].map(n, 'system:controller:' + n + '-controller') +
+         ['generic-garbage-collector', 'horizontal-pod-autoscaler', 'persistent-volume-binder', 'pod-garbage-collector',
+          'root-ca-cert-publisher'].map(n, 'system:controller:' + n))
         .all(n, self.items.exists(i, i.metadata.name == n))
       cites: "721fa7f274"
 
@@ -185,7 +191,7 @@
         - [get list watch delete, {resource: pods}]
         - [create, {resource: pods, subresource: binding}]
         - [patch, {resource: pods, subresource: status}]
-      cites: "3c4eeda898"
+      cites: "3c4eeda898 0b80e3f254"
     - <<: *allowed
       each:
         - [get list watch update, {resource: persistentvolumes}]
@@ -214,7 +220,7 @@
     - *bind-everywhere
     - <<: *allowed
       each: [[get list watch, {resource: secrets}], [update patch, {resource: pods, subresource: status}], [create get, {resource: nodes}]]
-      cites: "a002e6a87c"
+      cites: "a002e6a87c 0b80e3f254"
     - let: {role: "system:kubelet-api-admin"}
     - *bind-everywhere
     - <<: *allowed
@@ -276,7 +282,7 @@
         - {each: [["system:discovery", Group, "system:authenticated"]], cites: "c3805b6f6f"}
         - each: [["system:public-info-viewer", Group, "system:authenticated"],
             ["system:public-info-viewer", Group, "system:unauthenticated"]]
-          cites: "02001e5367 08c60a3bea"
+          cites: "02001e5367"
     - get: ClusterRole/system:basic-user
       expect:
         - self.rules.all(r, r.verbs == ['create'] && r.resources.all(n, n.startsWith('selfsubject')))
@@ -294,12 +300,12 @@
           request: GET ${item}
           wait: true
           status: 200
-          cites: "c3805b6f6f 08c60a3bea"
+          cites: "c3805b6f6f"
     - each: [/version, /healthz, /livez, /readyz]
       create: SubjectAccessReview
       with: {spec: {user: "system:anonymous", groups: ["system:unauthenticated"], nonResourceAttributes: {verb: get, path: "${item}"}}}
       has: {status.allowed: true}
-      cites: "02001e5367 08c60a3bea"
+      cites: "02001e5367"
 
 - id: documented/default-roles/service-accounts-start-without-rights
   then: A service account in a new namespace has only the rights of all authenticated users, and may read public signing material.

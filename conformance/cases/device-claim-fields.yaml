@@ -12,7 +12,7 @@
               requests:
                 - {name: r, exactly: {deviceClassName: "${own}"}}
                 - {name: f, firstAvailable: [{name: s, deviceClassName: "${own}"}]}
-      let: {good: [a-1], bad: ["", a.b, A, a_b, a/b]}
+      let: {good: [a-1], bad: ["", a.b, A, a_b, a/b, &long "${lists.range(64).map(i, 'a').join()}"]}
       steps:
         - {status: 200}
         - {with: {spec.devices.requests.r.exactly: null}, invalid: "spec.devices.requests[0]", cites: "00ab543a4a"}
@@ -264,7 +264,7 @@
       let: {at: status.allocation.devices.results.0, within: "status.allocation.devices.results[0]"}
       with: {status.allocation.devices.results: [&result {request: r, driver: example.com, pool: p, device: d}]}
       steps:
-        - let: {good: [a-1], bad: ["", a.b, A], field: "${within}.device"}
+        - let: {good: [a-1], bad: ["", a.b, A, *long], field: "${within}.device"}
           with: {"${at}.device": "${item}"}
           steps: *values
           cites: "5af2554d2b"
@@ -321,7 +321,8 @@
           cites: "9637400583 ebdb5a5290 92780623a4"
         - with: {"status.devices.0.${key}": "${item}", "status.allocation.devices.results.0.${key}": "${item}"}
           steps:
-            - {let: {key: device, good: [a-1], bad: [a.b, A], field: "status.devices[0].device"}, steps: *values, cites: "b279924e4d"}
+            - {let: {key: device, good: [a-1], bad: [a.b, A, *long], field: "status.devices[0].device"}, steps: *values,
+               cites: "b279924e4d"}
             - {let: {key: driver, good: [a.b], bad: [a_b, a/b], field: "status.devices[0].driver"}, steps: *values, cites: "a0f0863bc4"}
             - let:
                 key: pool
