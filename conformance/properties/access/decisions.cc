@@ -16,9 +16,9 @@ constexpr Rule kDecision{
     "refers to a role with a rule that covers it.",
     "reference/access-authn-authz/rbac/#api-overview",
     "135dce98ca 26fe2d48ef 4decff921e 0cea08e292 11567b38de 4781154da8 77e2ab4fb2 a45a36c5c5 09c639b6af ed0bb51f49 "
-    "b40394429d 34575c23c9 2359ab75e3 7207c49f85 eab4de40a7 41bec923e9 4fe0cb3311 9589e5df8e 9a6802bf65 b9ee531d8d "
-    "4548c33674 951366beb3 0cd64a7d77 52954715d3 aebe38560c 80a35914b4 94becd5b7f 02ff4acf18 "
-    "4e3c548fab e39e258463 775169f638 d7b7ffc13c 398d7a4c1c 1dd9c7b257 4915a6c1e3 560753d4b9 2c7443e111 6da01de499"};
+    "b40394429d 34575c23c9 2359ab75e3 7207c49f85 eab4de40a7 41bec923e9 4fe0cb3311 9a6802bf65 b9ee531d8d 4548c33674 "
+    "951366beb3 0cd64a7d77 52954715d3 aebe38560c 80a35914b4 94becd5b7f 02ff4acf18 4e3c548fab e39e258463 775169f638 "
+    "d7b7ffc13c 398d7a4c1c 1dd9c7b257 4915a6c1e3 560753d4b9 2c7443e111 6da01de499"};
 constexpr Rule kErrors{"The authorizer reports an error for a binding whose role is missing.",
                        "reference/kubernetes-api/authorization-resources/role-binding-v1/#RoleBinding"};
 constexpr std::string_view kErrorInReason = "rbac-missing-role-is-no-evaluation-error";

@@ -12,7 +12,7 @@ constexpr Rule kWellFormedAccess{
     "fields that exclude each other. A roleRef is immutable, and the apiGroup of a subject defaults by its kind.",
     "reference/kubernetes-api/authorization-resources/",
     "1bc5bf938e 1ab54f777e e64eab42b2 a66c3b708e e3a79c6246 4512b7c72e a7b2be873c 2af941f080 759ff1b4a3 f30b8f783f "
-    "751bb2c48e 2daed54b3c 1e3d25031b 200993002d e00769bee7"};
+    "751bb2c48e 200993002d"};
 
 constexpr char kAccessRows[] = R"(
 - {of: [role, clusterRole, binding, clusterBinding], only: create, set: {metadata: {name: '$T:A b_'}}, valid: true}

@@ -29,11 +29,9 @@ constexpr Rule kImplied{
     "defaultRequest.",
     "tasks/administer-cluster/manage-resources/cpu-constraint-namespace/#create-a-limitrange-and-a-pod",
     "21066dc60b a45025d3ac 6c67483eb4 0c22d1fe67"};
-constexpr Rule kQos{
-    "The QoS class follows from the requests and limits of CPU and memory.",
-    "concepts/workloads/pods/pod-qos/#quality-of-service-classes",
-    "08b1f68907 639b9f34d6 259fd38938 1dffa1cd76 5999c35176 94938ca980 379e4bffd1 7c26b84b98 ad0a5ff5e6 8ec15ad1ee "
-    "3a7ec45375"};
+constexpr Rule kQos{"The QoS class follows from the requests and limits of CPU and memory.",
+                    "concepts/workloads/pods/pod-qos/#quality-of-service-classes",
+                    "08b1f68907 639b9f34d6 259fd38938 1dffa1cd76 5999c35176 94938ca980 ad0a5ff5e6 8ec15ad1ee"};
 constexpr std::string_view kIgnoresOverhead = "limit-range-ignores-overhead";
 constexpr std::string_view kRoundsRatio = "limit-range-rejects-the-exact-ratio";
 // Kubernetes may remember the ranges of a namespace for 30 seconds after the last one has gone.

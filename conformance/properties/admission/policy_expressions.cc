@@ -20,13 +20,11 @@ constexpr Rule kSeenValues{
     "first failure gives the reason of a denial, and a missing paramKind is a failure.",
     "reference/access-authn-authz/validating-admission-policy/#validation-expression",
     "8c2a34aed8 0084d59d0d 3af08465c0 4d579655a3 6f0565e16f fa95432c66 3012e6b701 ca5140d733 a1793fbafb fddca82265 "
-    "a1cf7feef2 327cb363d3 78eca57d1e 3dd22b1863 e5a28c6735 7c47cf87b1 "
-    "7103f3f634 7f623f1dcc b5a79006fa 0d0f3b2d64 827df90bb7 66cf4c1fa5 b813b872ab bef6ed60e8 008a178840 5462d3b58f "
-    "2311caccee 5a83907eac"};
+    "a1cf7feef2 327cb363d3 78eca57d1e 3dd22b1863 e5a28c6735 7c47cf87b1 b5a79006fa 0d0f3b2d64 827df90bb7 66cf4c1fa5 "
+    "b813b872ab bef6ed60e8 008a178840 5462d3b58f 2311caccee 5a83907eac"};
 constexpr Rule kExemptKinds{
     "No policy applies to policies and their bindings.",
-    "reference/access-authn-authz/validating-admission-policy/#api-kinds-exempt-from-admission-validation",
-    "1aa9ed84cb ca9cca392a a9e7cede23"};
+    "reference/access-authn-authz/validating-admission-policy/#api-kinds-exempt-from-admission-validation"};
 
 constexpr char kReportedFacts[] = R"yaml(
 - [request, "request.operation + ' ' + request.name + ' ' + (has(request.namespace) ? request.namespace : '') + ' ' +

@@ -17,13 +17,12 @@ constexpr Rule kMatching{
     "reference/kubernetes-api/policy-resources/validating-admission-policy-binding-v1/"
     "#ValidatingAdmissionPolicyBinding",
     "57e5447003 a8a9043a76 9d8d555637 6239e0ad5d fa8e35ba43 2f98b981dd ec0f74f02c f0903650d8 9b42f2c766 d28c089b05 "
-    "5b9e8a5735 c6800a48ce 53f97c4c0f b20c40f5ef b1d091c654 7b3bc41f6b b2eecb8f22 b0edae05e1 be8c3e2f5d e1f4e1d300 "
-    "8c51f46264 7007c83849 e8670c968d e07b00226d dbdcc68594 064e66546c 1151dd819d 6a8d7a7762 304efe546f 2d993f47a9 "
-    "4e601e9317 dc29f72812 747b4855bc d9cc7ca418 5a012793f8 a995d6037a 921b5fa777 b3b8407f79 5d63f82761 a90fe8dc2e "
-    "317cb53e1b 3452f8c295 73ea5e98c1 c9e4fc852e 22682c884e ab4cb190fc 215b2f65ef 12b2d1539a "
-    "e5dc70007f aed543775c 88d0e85213 4e01b0de87 6fe211cd8e 468556eb5a e8ad78d74e 5b4f979948 0f718f52bd a51b2b5dba "
-    "8a9883e6c4 e2fcff672d 66e0c2b494 dbc226a0ce 083ed0f2e9 539741b495 61dfa2d593 52c61196e2 6d8d5784b7 2622224a27 "
-    "d2703f3469 898b1b1093"};
+    "5b9e8a5735 c6800a48ce 53f97c4c0f b20c40f5ef b1d091c654 b2eecb8f22 b0edae05e1 be8c3e2f5d e1f4e1d300 8c51f46264 "
+    "7007c83849 e8670c968d e07b00226d dbdcc68594 064e66546c 1151dd819d 6a8d7a7762 304efe546f 2d993f47a9 4e601e9317 "
+    "dc29f72812 747b4855bc d9cc7ca418 5a012793f8 a995d6037a 921b5fa777 b3b8407f79 5d63f82761 a90fe8dc2e 317cb53e1b "
+    "3452f8c295 73ea5e98c1 c9e4fc852e 22682c884e ab4cb190fc 215b2f65ef 12b2d1539a e5dc70007f aed543775c 88d0e85213 "
+    "4e01b0de87 6fe211cd8e 468556eb5a e8ad78d74e 5b4f979948 0f718f52bd a51b2b5dba 8a9883e6c4 e2fcff672d 66e0c2b494 "
+    "dbc226a0ce 083ed0f2e9 539741b495 61dfa2d593 52c61196e2 2622224a27 d2703f3469 898b1b1093"};
 constexpr std::string_view kMatchesParent = "subresource-wildcard-matches-the-resource";
 constexpr std::string_view kAlwaysDenies = "misconfigured-binding-ignores-its-actions";
 constexpr std::string_view kLacksNamespace = "match-conditions-lack-the-namespace-object";

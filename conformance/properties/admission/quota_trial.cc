@@ -16,17 +16,15 @@ constexpr Rule kUsage{
     "The status of a quota has its limits, and the usage of the objects that match all of its scopes.",
     "concepts/policy/resource-quotas/#types-of-resource-quota",
     "fd0dd99453 f2a71c5620 32eb648277 4580fa8a39 fe068aeb38 44e28db76f 322b4fac44 152a91885c a178d84b75 65f279cff4 "
-    "6104981f2b 1c849543fe 7bd0409a8f b144f037a4 14d5cf4cd3 1215ec3578 71b90291eb 4e432b66d0 a9d0db07cf a808f72aeb "
-    "6c718a54dc 46d60c6a7a 6a167db919 70b9ad045c d2d54dc03f cf95a27916"};
+    "6104981f2b 7bd0409a8f b144f037a4 14d5cf4cd3 1215ec3578 71b90291eb 4e432b66d0 6a167db919 70b9ad045c d2d54dc03f "
+    "cf95a27916"};
 constexpr Rule kEnforcement{
     "A request is forbidden exactly if it raises a usage above the limit of a quota, or if a new pod lacks an amount "
     "of CPU or memory that a quota limits.",
     "concepts/policy/resource-quotas/#how-kubernetes-resourcequotas-work",
     "30945c5df8 5ec02bbab1 458612994c f5e95b1148 b1509b10af da43b80e31 ccc95d4bb3 8439593cba 4b5a65933b 3c6224950e "
-    "c28401777b 75d3b838db 30f75296b4 e34936303d 44c58fdf43 2050704b5b 4a74815ca4 52e0af78d9 10e62f2de4 42c82e6035 "
-    "6ccabef2df 5ffb1ff7c0 626569c289 25c75020ac 55e3a9ddf2 4e066f5455 a176c65133 e3a36fd306 6e02adf539 b4584fecfa "
-    "f319dfcb0c ff0ede5698 "
-    "72614c4510"};
+    "c28401777b 30f75296b4 e34936303d 44c58fdf43 2050704b5b 4a74815ca4 52e0af78d9 42c82e6035 626569c289 25c75020ac "
+    "4e066f5455 a176c65133 6e02adf539 ff0ede5698 72614c4510"};
 // The default of the controller manager's flag --resource-quota-sync-period.
 constexpr Duration kRecountPeriod = 300s;
 constexpr int64_t kPlenty = 1'000'000;

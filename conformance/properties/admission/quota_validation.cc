@@ -15,9 +15,7 @@ constexpr Rule kValidQuota{
     "A quota is valid exactly if its scopes support its resources and their operators, only In and NotIn have values, "
     "and extended resources have the prefix requests.",
     "concepts/policy/resource-quotas/#quota-scopes",
-    "ef20f542a8 d6084bfce9 3fa3532261 34f8bdbd49 97b96445e4 db3768ec4a ca91f526f5 a772ac2ee0 3de11fd3b3 a9855d823b "
-    "595489a057 504f007351 7c71a2583e 15b5ac768f 5816752c42 d51916b350 585cff36f9 dfd92c2b8a a8d66b923a f7639e7bef "
-    "ebe99a2849 5d120c9185 2b01be736d 9ec979e7df e86760f170 75cae9dd12 45103aec97 dddb2d3b36 f0cecf47db"};
+    "ef20f542a8 d6084bfce9 3fa3532261 34f8bdbd49 97b96445e4 db3768ec4a"};
 constexpr Rule kQuotaName{"The name of a ResourceQuota or a LimitRange must be a DNS subdomain.",
                           "concepts/policy/resource-quotas/#how-kubernetes-resourcequotas-work",
                           "46743c1b5a 6af0f59f30"};

@@ -14,8 +14,7 @@ namespace {
 constexpr Rule kHandover{
     "A write of the scale subresource takes replicas from its managers. Fields pass between managers in all versions "
     "alike, and replicas returns to 1 when its last manager drops it.",
-    "reference/using-api/server-side-apply/#transferring-ownership",
-    "104b1123cd 62284cf5df 1dd88d3cc2 8565221a50 cb8407575e"};
+    "reference/using-api/server-side-apply/#transferring-ownership", "104b1123cd 62284cf5df 8565221a50 cb8407575e"};
 constexpr Rule kUpgrade{
     "An apply conflicts if it changes a field of another manager. Only the manager kubectl is excused, for the fields "
     "that have the value of the last-applied annotation.",

@@ -11,10 +11,11 @@
 namespace kp::conformance {
 namespace {
 
-constexpr Rule kSettingShows{"Each setting of a CRD has its documented effect, also after it has been changed.",
-                             "tasks/extend-kubernetes/custom-resources/custom-resource-definitions/",
-                             "4f790791b4 86a4a9f2b7 66eb9df2e6 79a53499c1 48a0e800a0 5a4eab0387 34d0184fd0 17f77ab268 "
-                             "40de0ec320 5a8a799925 032f45e6ea b6e704a104 20974dbdeb da63984773 7c100e7271 f89ec6e62c"};
+constexpr Rule kSettingShows{
+    "Each setting of a CRD has its documented effect, also after it has been changed.",
+    "tasks/extend-kubernetes/custom-resources/custom-resource-definitions/",
+    "66eb9df2e6 79a53499c1 48a0e800a0 5a4eab0387 34d0184fd0 17f77ab268 40de0ec320 5a8a799925 032f45e6ea b6e704a104 "
+    "20974dbdeb da63984773 7c100e7271 f89ec6e62c"};
 constexpr Rule kVersionList{
     "Discovery lists the served versions by their priority, and storedVersions has each that was ever the storage "
     "version.",

@@ -16,14 +16,13 @@ namespace {
 constexpr Rule kFieldSelection{
     "A list contains exactly the objects whose fields meet all requirements. An absent field is the empty string.",
     "concepts/overview/working-with-objects/field-selectors/",
-    "292659a155 f89ec6e62c 43c07795a2 d21c964eaa c7d425a78e 1350335026 0ae2d37d38 e27cef8089 bf1c05cf2e "
-    "dd140de0ea 245f1da6fc 89109b5076 "
-    "59c05149a8 b59c5a9117 a19dee988c 89287554b7"};
+    "292659a155 f89ec6e62c 43c07795a2 d21c964eaa c7d425a78e 1350335026 0ae2d37d38 e27cef8089 bf1c05cf2e dd140de0ea "
+    "89109b5076 59c05149a8 b59c5a9117 a19dee988c 89287554b7"};
 constexpr Rule kFieldWatch{"A watch shows the changes of the selected objects, including their entering and leaving.",
                            "reference/using-api/api-concepts/#efficient-detection-of-changes"};
 constexpr Rule kUnsupportedField{"A selector with an unsupported field or a set-based operator is an error.",
                                  "concepts/overview/working-with-objects/field-selectors/#supported-fields",
-                                 "918ba942cb 77d34ccefa"};
+                                 "918ba942cb"};
 
 // The values of the selectable fields. Those below `later` are also changed. A controller may change the objects of an
 // `unsteady` kind at any time. The Things of the version v2 have other selectable fields than those of v1.

@@ -16,8 +16,7 @@ constexpr Rule kPatchRequest{
     "A patch is refused if its media type, options or body are invalid, if its resourceVersion is stale, or if its "
     "result is invalid. Only an apply creates an object, and that needs the verb create.",
     "reference/using-api/api-concepts/#patch-and-apply",
-    "fd0707c5ed 724555e4b0 a74ac083c2 197b85f4c9 f813d062bb ac2d3077c3 46d0770bf7 7f16442e43 036b9768e1 7e3113185d "
-    "98dc5e9ff6 ddede4f7ff"};
+    "fd0707c5ed 724555e4b0 197b85f4c9 ac2d3077c3 46d0770bf7 7f16442e43 7e3113185d 98dc5e9ff6 ddede4f7ff"};
 constexpr Rule kPatchEffect{"A patch takes effect unless it is refused, is a dry run, or changes nothing.",
                             "reference/using-api/api-concepts/#dry-run"};
 constexpr Rule kPatchManager{
@@ -26,7 +25,7 @@ constexpr Rule kPatchManager{
     "83ee0f0f3f 346a399a93 0f40f83c38 51c4d3c911 29ee4fc7c9 f250bdcb41 6300e6f6e5 13c112a7d6 409356f01a fc058cd994"};
 constexpr Rule kManagersEdited{"Each patch but an apply can overwrite managedFields, and one empty entry strips them.",
                                "reference/using-api/server-side-apply/#clearing-managedfields",
-                               "a2d2e5de95 5985e3fba3 b0d3579573"};
+                               "5985e3fba3 b0d3579573"};
 
 // `metadata` is added to the patch, and `query` to the URL. `code` is the status code, and `apply` that of an apply if
 // it differs. The code 4 stands for any error of the client. A `body` replaces a JSON patch.

@@ -19,7 +19,7 @@ constexpr Rule kMerge{
     "the status subresource changes the status, and it changes nothing else.",
     "reference/using-api/server-side-apply/#merge-strategy",
     "d260343377 9883134e09 e3c8fec351 8e016de357 156584e118 62e5b94bcc 7c54cd5294 d2053e081a 237fcbc33d 6d957b415a "
-    "51b10250cc 9207bdf1c3 bff10269a5 befa232ac3 6b1d11125b 742da1c18d 567580fef6 06015f37f2 5ab72ca3fd b5540150e5"};
+    "51b10250cc 9207bdf1c3 bff10269a5 befa232ac3 742da1c18d 567580fef6 06015f37f2 5ab72ca3fd b5540150e5"};
 constexpr Rule kOwnership{
     "An applier manages exactly the fields of its latest apply that nobody has changed since. A change moves a field "
     "to its writer, and applying the present value shares it.",

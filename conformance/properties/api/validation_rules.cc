@@ -16,18 +16,16 @@ constexpr Rule kRuleHolds{
     "same place had a value before, unless it has optionalOldSelf. Any other rule ignores an unchanged value.",
     "tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules",
     "672310088f 7e281e681b 9a24f6e267 f8ed90daa0 9d0a041280 56d4d5a38a 30d65445d5 b5049f30b8 5449f61f12 f7298155ff "
-    "a3788a9710 ed1e844e31 552f265b19 fe64e76bca 80a4fb1180 9c503cdb71 19b0d0da80 78a62be92b 030720a3d4 7d7f7ab766 "
-    "36dc3fc6ed 5845a93192 456f795fcb b6b4ba0f14 932b618f8c 0586451a4e eec8882ff1 a4b69ee63a 03af214b1b 8dd5dc5c6e "
-    "61b4a4e62b b11344922d 0d5358548a 6572c42c20 dbe3b94e41 a44bbd14f8 2613114cb6 ad2110b2a5 e4eafa6bea 273040979c "
-    "e3ee04539f 96d10585e0 9790d48605 6b92a13ad9 3a0d70f33b 508b652db2 e6f5c72422 eadee668ed 9fac679342 c0bd793ef7 "
-    "7f82e2fa4d 4155284d3b 775582b3ce 3a74ff1655"};
+    "a3788a9710 ed1e844e31 552f265b19 fe64e76bca 80a4fb1180 9c503cdb71 19b0d0da80 78a62be92b 030720a3d4 5845a93192 "
+    "932b618f8c 0586451a4e eec8882ff1 a4b69ee63a 03af214b1b 8dd5dc5c6e 61b4a4e62b b11344922d 0d5358548a 6572c42c20 "
+    "dbe3b94e41 a44bbd14f8 2613114cb6 ad2110b2a5 e4eafa6bea 273040979c e3ee04539f 96d10585e0 9790d48605 6b92a13ad9 "
+    "3a0d70f33b 508b652db2 e6f5c72422 eadee668ed 9fac679342 7f82e2fa4d 4155284d3b 775582b3ce"};
 constexpr Rule kRuleReport{
     "A failed rule is reported with its reason, at its fieldPath, and with the result of its messageExpression. If "
     "that fails, is blank or has a line break, the message is used, or else the text of the rule.",
     "tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#the-messageexpression-field",
-    "933178ba60 4f69e66c7a 5254274edf 0b11a67121 e3be0343c4 b7d4233750 bfa79f278a 5a6c13791e 6f2df56cb4 cce129e7a4 "
-    "d582b0c71a f3f2065754 e2950e3cf4 b2fb5a2d6c 0b673cc6d2 c865725594 c1837cb757 67f865e941 458c0e69bf 3d2b335ae5 "
-    "1c4a3c0def"};
+    "933178ba60 4f69e66c7a 5254274edf 0b11a67121 e3be0343c4 bfa79f278a 5a6c13791e 6f2df56cb4 cce129e7a4 d582b0c71a "
+    "f3f2065754 e2950e3cf4 b2fb5a2d6c 0b673cc6d2 c865725594 c1837cb757 67f865e941 458c0e69bf 3d2b335ae5 1c4a3c0def"};
 
 // Each scope has three values. A string such as yny says of each whether the rule is true (y) or false (n): `holds`
 // without an old value, and `after` for each of the three as the old value. `says` is a part of the error's message.

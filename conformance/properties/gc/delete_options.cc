@@ -16,8 +16,7 @@ constexpr Rule kChosenPolicy{
     "propagationPolicy or orphanDependents decides whether an object gets the finalizer orphan or foregroundDeletion. "
     "Without them, such a finalizer stays. Otherwise the default is Orphan for a Job, and Background for other kinds.",
     "reference/kubernetes-api/common-definitions/delete-options/",
-    "58af7437af 4bee18d4e8 0ada82d94d 8ff0376037 566e3e346b f6776677dd 8dc0da8c76 fbe2ec6785 7de9fcaeda da4efb544f "
-    "8b753c44d2"};
+    "58af7437af 0ada82d94d 8ff0376037 566e3e346b fbe2ec6785 7de9fcaeda da4efb544f"};
 constexpr Rule kValidOptions{
     "A deletion is refused if it has both propagationPolicy and orphanDependents, an unknown policy, or an unknown "
     "directive of dryRun. Neither a refused deletion nor a dry run changes the object.",
