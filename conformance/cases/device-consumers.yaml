@@ -137,7 +137,7 @@
     - {get: "ResourceClaim/${name}", wait: true, status: 404, cites: "fa45203507 8fd9fade59"}
 
 - id: documented/device-consumers/pre-scheduled-pod
-  then: A pod that names its node gets a reservation of an allocated claim, but no allocation, and it blocks its CPU meanwhile.
+  then: A pod that names its node gets a reservation of an allocated claim, but no allocation, and it blocks its CPU and memory.
   since: "1.34"
   needs: [disruption]
   leaveAlone: [scheduling, resources]
@@ -153,13 +153,14 @@
         spec: ${pinned}
         spec.nodeName: ${own}
         spec.resourceClaims: [{name: a, resourceClaimName: "${item}"}]
-        spec.containers.c.resources.requests.cpu: "${item == 'idle' ? '40' : '1'}"
+        spec.containers.c.resources.requests: {cpu: "${item == 'idle' ? '40' : '1'}", memory: "${item == 'idle' ? '40Gi' : '1Gi'}"}
     - {get: ResourceClaim/c1, wait: true, has: {status.reservedFor.with-c1.resource: pods}, cites: "f76bcd464b 45b7d5cc0a"}
     - {get: ResourceClaim/idle, stays: 1s, has: {status.allocation: null, status.reservedFor: null}, cites: "45b7d5cc0a"}
-    - {create: Pod/large, with: {spec: "${pinned}", spec.containers.c.resources.requests.cpu: "40"}}
-    - {get: Pod/large, wait: true, has: {status.conditions.PodScheduled.status: "False"}, cites: "dc1e17d5b9"}
+    - {create: Pod/cpu, with: {spec: "${pinned}", spec.containers.c.resources.requests.cpu: "40"}}
+    - {create: Pod/memory, with: {spec: "${pinned}", spec.containers.c.resources.requests.memory: 40Gi}}
+    - {each: [cpu, memory], get: "Pod/${item}", wait: true, has: {status.conditions.PodScheduled.status: "False"}, cites: "dc1e17d5b9"}
     - {delete: Pod/with-idle}
-    - {get: Pod/large, wait: true, has: {spec.nodeName: "${own}"}}
+    - {each: [cpu, memory], get: "Pod/${item}", wait: true, has: {spec.nodeName: "${own}"}}
 
 - id: documented/device-consumers/kubelet-waits-for-the-reservation
   then: A kubelet does not start a pod until its claim exists, is allocated and is reserved for it.
@@ -168,14 +169,22 @@
   steps:
     - {create: Pod/plain}
     - {get: Pod/plain, wait: 60s, has: {status.phase: Running}, save: plain}
-    - {create: ResourceClaim/unallocated, from: {spec: {}}}
-    - each: [missing, unallocated]
+    - {each: [unallocated, full], create: "ResourceClaim/${item}", from: {spec: {}}}
+    - patch: ResourceClaim/full/status
+      note: the claim is allocated, but has no room for another reservation
+      body:
+        status:
+          allocation: {}
+          reservedFor: "${lists.range(256).map(i, {'apiGroup': 'example.com', 'resource': 'holders', 'name': 'a', 'uid': string(i)})}"
+    - each: &blocked [missing, unallocated, full]
       create: Pod/${item}
       with: {spec.nodeName: "${plain.spec.nodeName}", spec.resourceClaims: [{name: a, resourceClaimName: "${item}"}]}
-    - {each: [missing, unallocated], get: "Pod/${item}", stays: 3s, has: {status.phase: Pending}, cites: "2deb46b267 3a2cbddc07"}
+    - {each: *blocked, get: "Pod/${item}", stays: 3s, has: {status.phase: Pending}, cites: "2deb46b267 3a2cbddc07"}
     - {create: ResourceClaim/missing, from: {spec: {}}}
     - {each: [missing, unallocated], patch: "ResourceClaim/${item}/status", body: {status: {allocation: {}}}}
-    - {each: [missing, unallocated], get: "Pod/${item}", wait: 150s, has: {status.phase: Running}, cites: "3a2cbddc07"}
+    - {patch: ResourceClaim/full/status, body: {status: {reservedFor: null}}}
+    - {patch: Pod/full, body: {metadata: {labels: {a: b}}}, note: the controller looks at the pod again}
+    - {each: *blocked, get: "Pod/${item}", wait: 150s, has: {status.phase: Running}, cites: "3a2cbddc07"}
 
 - id: documented/device-consumers/binding-conditions
   then: A pod is bound when all binding conditions of its device are true, and the allocation has a copy of them and its time.
@@ -193,7 +202,11 @@
         - {has: {status.allocation.devices.results.0.bindingConditions: [Powered, Attached]}, cites: "f9a1dbc65f"}
         - {has: {status.allocation.devices.results.0.bindingFailureConditions: [Lost, Broken]}, cites: "2369a3ed43"}
         - expect: "timestamp(self.status.allocation.allocationTimestamp) >= timestamp(self.metadata.creationTimestamp) - duration('5s')"
+          save: allocated
           cites: "b21f08a1b5"
+    - create: ConfigMap/clock
+      expect: "timestamp(allocated.status.allocation.allocationTimestamp) <= timestamp(self.metadata.creationTimestamp) + duration('5s')"
+      cites: "b21f08a1b5"
     - if: release >= 35
       get: Pod/c1
       wait: true

@@ -69,7 +69,7 @@
     - {list: ResourceSlice, fields: "spec.pool.name=${own}-a", has: {items: [{metadata: {name: "${own}-a"}}]}, cites: "b74474af73"}
 
 - id: documented/device-slice-fields/attributes
-  then: An attribute has one value, a version is a short semantic version, and no attribute or capacity occurs twice.
+  then: An attribute has one value, a version is a short semantic version, and no attribute, capacity or counter occurs twice.
   since: "1.34"
   steps:
     - <<: *slice
@@ -99,6 +99,10 @@
       steps:
         - {body: '${start} "attributes": {"a": {"int": 1}, "${item.second}": {"int": 2}}}]}}', cites: "6b194d483d"}
         - {body: '${start} "capacity": {"a": {"value": "1"}, "${item.second}": {"value": "2"}}}]}}', cites: "40a40a48ea"}
+        - if: release >= 37
+          body: >-
+            ${start.replace('"devices"', '"sharedCounters"')} "counters": {"a": {"value": "1"}, "${item.second}": {"value": "2"}}}]}}
+          cites: "06e1282bcc"
 
 - id: documented/device-slice-fields/device-has-any-fields
   then: A device may have only a name, or several fields besides it.

@@ -25,6 +25,16 @@
     - {exec: Pod/a, run: [get, "localhost:8080/set/readyz/500"]}
     - *unready
 
+- id: documented/endpoint-objects/failed-liveness-check
+  then: Endpoints list a pod as not ready while its container waits for a restart after a failed liveness probe.
+  needs: [nodes, fast-time]
+  steps:
+    - {create: Service/a}
+    - create: Pod/a
+      with: {metadata.labels.app: a, spec.containers.c.livenessProbe: {tcpSocket: {port: 8099}, periodSeconds: 1, failureThreshold: 2}}
+    - {get: Pod/a, wait: 120s, expect: "self.status.containerStatuses.exists(s, s.name == 'c' && s.restartCount > 0)", save: a}
+    - {<<: *unready, wait: 120s, cites: "c11e44349d"}
+
 - id: documented/endpoint-objects/partly-ready-pod
   then: A pod with one ready and one unready container is listed as not ready for the ports of both, in one subset.
   needs: [nodes]
@@ -97,7 +107,7 @@
         - {list: EndpointSlice, stays: 1s, expect: "self.items.map(s, size(s.endpoints)).sort() == [90, 100]", cites: "cf5a87db21"}
 
 - id: documented/endpoint-objects/new-slice-before-two-updates
-  then: Ten new endpoints go into a new slice if the two existing slices have room for only five each.
+  then: Ten new endpoints go into a new slice if the two existing slices have room for only five each. A single one needs none.
   steps:
     - *filled
     - if: *usual
@@ -109,6 +119,12 @@
           wait: 60s
           expect: self.items.map(s, size(s.endpoints)).sort() == [10, 95, 95]
           cites: "9d9251872a de6a70c981 6a573721cc"
+        - {create: Pod/one, with: {metadata.labels.app: a, spec.schedulerName: "${own}"}}
+        - {patch: Pod/one/status, body: {status: {podIP: "${prefix}250", podIPs: [{ip: "${prefix}250"}]}}}
+        - list: EndpointSlice
+          wait: 60s
+          expect: size(self.items) == 3 && self.items.map(s, size(s.endpoints)).sum() == 201
+          cites: "9d9251872a"
 
 - id: documented/endpoint-objects/topology-mode-first
   then: With the topology mode Auto, a Service with too few endpoints gets no hints, although its traffic distribution would give some.

@@ -114,6 +114,16 @@
         - {has: {spec.holderIdentity: "${pod.spec.nodeName}"}, save: first, cites: "d0e5a8fd18 0311c1d299 6c565db594"}
         - {has: {metadata.ownerReferences: [{kind: Node, name: "${pod.spec.nodeName}"}]}, cites: "b6f84421c8"}
         - {wait: 60s, expect: timestamp(self.spec.renewTime) > timestamp(first.spec.renewTime), cites: "41104d91b4"}
+    - {list: Node, save: nodes}
+    - note: only the nodes of a running kubelet have a Lease
+      list: Lease
+      in: kube-node-lease
+      wait: true
+      expect: >-
+        nodes.items.filter(n, n.status.?nodeInfo.?kubeletVersion.orValue('') != '' &&
+        n.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.?reason.orValue('') == 'KubeletReady'))
+        .all(n, self.items.exists(l, l.metadata.name == n.metadata.name))
+      cites: "d0e5a8fd18 0311c1d299 6c565db594 f3499f70ae"
 - id: documented/events-and-leases/server-identity
   then: Each API server holds a labelled Lease in kube-system, which is named by a hash and tells its host.
   bundled: has no identity Lease of the API server
@@ -124,7 +134,7 @@
       steps:
         - {expect: "size(self.items) > 0 && self.items.all(l, l.spec.holderIdentity != '')", cites: "98b86af49b 599c030e4b"}
         - {expect: "self.items.all(l, l.metadata.name.matches('^apiserver-[a-z0-9]{26,}$'))", cites: "e7edf1279b"}
-        - {expect: "self.items.all(l, l.metadata.labels['kubernetes.io/hostname'] != '')", cites: "78d6668b52"}
+        - {expect: "self.items.all(l, l.metadata.labels['kubernetes.io/hostname'] != '')"}
 - id: documented/events-and-leases/lease-of-a-deleted-node
   then: The Lease that a Node owns is collected with the Node.
   needs: [disruption]

@@ -218,6 +218,11 @@
         - {each: [["${node}", "${other}", system]], cites: "32e466b00b 9f8bfa1edb"}
         - {each: [["${builtin}", "${lease}", leader-election]], cites: "260e30f6ef 9f8bfa1edb"}
         - {each: [["${builtin}", "${other}", workload-high]], cites: "0ef0f03738 260e30f6ef 9f8bfa1edb"}
+        - each:
+            - [{user: "system:kube-controller-manager"}, "GET /api/v1/namespaces/${ns}/pods", workload-high]
+            - [{user: "system:kube-scheduler"}, "GET /api/v1/namespaces/${ns}/pods", workload-high]
+          status: 200
+          cites: "0ef0f03738"
         - each: [["${workload}", "${other}", workload-low], ["${workload}", "${lease}", workload-low]]
           cites: "15de80f826 260e30f6ef 9f8bfa1edb"
         - {each: [[{user: "${own}"}, "${other}", global-default]], cites: "d7e54e5046 9f8bfa1edb afbc254375"}

@@ -60,6 +60,16 @@
       run: [files, /v, /v/bin]
       expect: "self.exitCode == 0 && !self.output.contains(':4321 ')"
       cites: "b9bfe4cc3c 2da50d49dc"
+    - {get: Pod/a, save: first}
+    - create: Pod/local
+      with:
+        spec.nodeName: ${first.spec.nodeName}
+        spec.volumes: [{name: v, image: {reference: "${image}", pullPolicy: Never}}]
+        spec.containers.c.volumeMounts: [{name: v, mountPath: /v}]
+    - cites: "a9c5705c78 5a4b439b6a 9828b7293e"
+      steps:
+        - {get: Pod/local, wait: 60s, has: {status.phase: Running}}
+        - {exec: Pod/local, run: [files, /v/bin], has: {exitCode: 0}}
 
 - id: documented/image-volumes/missing-image
   then: The container of an image volume whose image is missing is not created, and the status tells whether a pull was tried.

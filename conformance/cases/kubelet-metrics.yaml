@@ -59,5 +59,5 @@
           cites: "21a007b33f"
         - request: GET ${kubelet}/metrics/resource
           steps:
-            - {expect: "double(self.text.split('\\nnode_swap_usage_bytes ')[1].find('[0-9.e+]+')) <= double(total)", cites: "6f12ea6f69"}
+            - {expect: "double(self.text.split('\\nnode_swap_usage_bytes ')[1].find('[0-9.e+]+')) <= double(total)"}
             - expect: self.text.matches('container_swap_usage_bytes.container="c",namespace="${ns}",pod="a". 0\\s')

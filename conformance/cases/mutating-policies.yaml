@@ -81,7 +81,7 @@
       with: {data.v: new}
       steps:
         - has: {data.seen1: "${seen}", data.seen2: "${seen}"}
-          cites: "60af240e12 80ab5a7664 145aab8c4b 33459cc03e 378bf95f8a b38dcca87a e3889ff572 58d2962be6 8f69e0f284 a113bed800 b66c8eb70e"
+          cites: "60af240e12 145aab8c4b 33459cc03e 378bf95f8a e3889ff572 58d2962be6 8f69e0f284 a113bed800 b66c8eb70e"
           steps:
             - {let: {seen: "new null CREATE ${ns} bar"}, create: ConfigMap/a}
             - {let: {seen: "new old UPDATE ${ns} bar"}, update: ConfigMap/old}

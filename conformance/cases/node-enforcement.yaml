@@ -150,6 +150,19 @@
           steps:
             - {each: [[memory, limit_in_bytes, 67108864], [cpu, cfs_quota_us, 35000]], cites: "d1c12b8bc6 007248885d"}
             - {each: [[cpu, shares, 128]], cites: "3c13ecbb94"}
+        - create: Pod/guaranteed
+          with:
+            spec: {nodeName: "${probe.spec.nodeName}", runtimeClassName: "${own}"}
+            spec.containers.c.resources.limits: {cpu: 75m, memory: 32Mi}
+        - {get: Pod/guaranteed, wait: 60s, has: {status: {phase: Running, qosClass: Guaranteed}}}
+        - {exec: Pod/guaranteed, run: [cat, /proc/self/cgroup]}
+        - let: {group: "${self.output.find(':memory:.*/').substring(8)}"}
+          exec: Pod/a
+          run: [cat, "/groups/${item[0]}${group}${item[0]}.${item[1]}"]
+          expect: "int(self.output.trim()) == item[2]"
+          steps:
+            - {each: [[memory, limit_in_bytes, 50331648], [cpu, cfs_quota_us, 12500]], cites: "d1c12b8bc6 007248885d"}
+            - {each: [[cpu, shares, 128]], cites: "3c13ecbb94"}
 
 - id: documented/node-enforcement/unknown-runtime
   then: A pod whose RuntimeClass names a handler that its node does not have is not started.

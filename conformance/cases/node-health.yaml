@@ -187,11 +187,17 @@
         - {update: "Node/${own}-${name}/status", with: {status.conditions.Ready.status: "False"}}
         - {get: "Node/${own}-${name}", wait: true, expect: "self.spec.taints.exists(t, t.key == 'node.kubernetes.io/not-ready')"}
         - {delete: "Pod/${name}-0"}
+        - if: item == 'NoSchedule'
+          note: longer than the period of the pod garbage collector
+          get: Pod/${name}-0
+          stays: 25s
+          expect: has(self.metadata.deletionTimestamp)
+          cites: "5dd8c3c80b"
         - {create: "Node/${own}-${name}-spare", from: *machine, with: {metadata.labels.effect: "${name}"}}
         - get: Pod/${name}-0
           stays: 4s
           expect: "has(self.metadata.deletionTimestamp) && self.spec.nodeName == own + '-' + name"
-          cites: "aeffa8aa1b 71721f801e 5dd8c3c80b"
+          cites: "aeffa8aa1b 71721f801e"
         - patch: Node/${own}-${name}
           body: [{op: add, path: /spec/taints/-, value: {key: node.kubernetes.io/out-of-service, effect: "${item}"}}]
         - {get: "Pod/${name}-0", wait: 60s, has: {spec.nodeName: "${own}-${name}-spare"}, cites: "11e0dcf116 ca013e362a"}

@@ -311,7 +311,7 @@
           wait: true
           with:
             spec: ${pinned}
-            spec.terminationGracePeriodSeconds: null
+            spec.terminationGracePeriodSeconds: "${item[0] == 'burstable' ? dyn(77) : null}"
             spec.priorityClassName: ${own}-${item[1]}
             spec.containers.c.resources: ${item[2]}
         - {if: "item[1] < 3", get: "Pod/${item[0]}", wait: true, has: {spec.nodeName: "${own}"}}
@@ -320,7 +320,9 @@
     - {get: Pod/burstable, has: {metadata.deletionTimestamp: null}, cites: "ed261c11b6"}
     - {delete: Pod/guaranteed, grace: 0}
     - {get: Pod/high, wait: true, has: {spec.nodeName: "${own}"}, cites: "5cd011d3f2"}
-    - {each: [burstable, high], delete: "Pod/${item}", grace: 0}
+    - {create: Pod/next, with: {spec: "${pinned}", spec.priorityClassName: "${own}-3", spec.containers.c.resources.requests.cpu: "30"}}
+    - {get: Pod/burstable, wait: true, has: {metadata.deletionGracePeriodSeconds: 77}, cites: "a077175891"}
+    - {each: [next, burstable, high], delete: "Pod/${item}", grace: 0}
 
 - id: documented/node-placement/critical-pods-come-first
   then: A pod of either built-in critical class displaces one of the highest priority that users can define.

@@ -201,6 +201,7 @@
   then: A list has only the metadata of lists, with a version that follows changes, and nothing has a self link.
   steps:
     - create: ConfigMap/a
+      with: {metadata.selfLink: /a}
       has: {metadata: {selfLink: null, continue: null, remainingItemCount: null}}
       save: made
       cites: "41c91c3fa3 c5d86903e9"

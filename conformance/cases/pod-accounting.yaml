@@ -81,6 +81,16 @@
         - {each: [{cpu: 900m}, {cpu: 50m}, {memory: 900Mi}, {memory: 50Mi}], wait: true, status: 403, cites: "eab09f0244 60709d9afa"}
         - {each: [{hugepages-2Mi: 6Mi}, {example.com/gpu: "3"}], status: 403, cites: "8bfbf6d2aa"}
         - {each: [{hugepages-2Mi: 2Mi}, {example.com/gpu: "1"}], status: 200, cites: "8bfbf6d2aa"}
+    - if: release >= 33
+      steps:
+        - {create: Pod/small, with: {spec.schedulerName: "${own}", spec.containers.c.resources.limits: {cpu: 200m, memory: 200Mi}}}
+        - update: Pod/small/resize
+          dry: true
+          with: {spec.containers.c.resources: {requests: "${item}", limits: "${item}"}}
+          cites: "eab09f0244 60709d9afa"
+          steps:
+            - {each: [{cpu: 400m, memory: 400Mi}], status: 200}
+            - {each: [{cpu: 900m}, {cpu: 50m}, {memory: 900Mi}], status: 403}
     - get: Pod/a
       stays: 3s
       has: {metadata.deletionTimestamp: null, status.phase: Pending, spec.containers.c.resources.limits: *large}
@@ -111,7 +121,7 @@
     - {update: ReplicaSet/replicaset, with: {spec.template.spec.initContainers.i: *changed}}
     - {list: Pod, labels: app=replicaset, stays: 1s, has: {items.0.spec.initContainers.i.workingDir: /replicaset}, cites: "1bbb7e2e0d"}
 - id: documented/pod-accounting/deleted-pod-is-terminating
-  then: A deleted pod has 30 seconds by default, is listed as Terminating, and is replaced by its ReplicaSet at once.
+  then: A deleted pod has 30 seconds by default, is listed as Terminating, and is replaced by its controller at once.
   steps:
     - note: no kubelet serves this node, so the pod stays
       create: ReplicaSet/a
@@ -126,6 +136,17 @@
     - {list: Pod, wait: true, expect: "size(self.items) == 2", save: pods, cites: "730b4cb9a5"}
     - {get: ReplicaSet/a, wait: true, stays: 1s, has: {status.replicas: 1}, cites: "730b4cb9a5"}
     - {delete: ReplicaSet/a}
+    - each: [Deployment, ReplicationController]
+      let: {app: "${item.lowerAscii()}"}
+      steps:
+        - create: ${item}/${app}
+          with:
+            - {spec.template.metadata.labels.app: "${app}", spec.template.spec: {nodeName: "${own}", terminationGracePeriodSeconds: null}}
+            - "${item == 'Deployment' ? {'spec.selector.matchLabels.app': app} : {'spec.selector.app': app}}"
+        - {list: Pod, labels: "app=${app}", wait: true, expect: "size(self.items) == 1"}
+        - {delete: "Pod/${self.items[0].metadata.name}"}
+        - {list: Pod, labels: "app=${app}", wait: true, expect: "size(self.items) >= 2", cites: "730b4cb9a5"}
+        - {delete: "${item}/${app}"}
     - {request: "DELETE /api/v1/namespaces/${ns}/pods?gracePeriodSeconds=0"}
 - id: documented/pod-accounting/bound-once
   then: A pod that is bound to a node cannot be moved, and a pod that replaces it has another UID.

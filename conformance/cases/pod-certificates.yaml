@@ -220,10 +220,12 @@
   needs: [real-containers]
   steps:
     - *material
-    - {get: ServiceAccount/default, save: account}
+    - &account {create: ServiceAccount/s, save: account}
     - &pod
       create: Pod/a
+      wait: true
       with:
+        spec.serviceAccountName: s
         spec.containers.c.volumeMounts: [{name: v, mountPath: /v}]
         spec.volumes:
           - name: v
@@ -236,7 +238,7 @@
     - get: PodCertificateRequest/${made.metadata.name}
       steps:
         - {has: {spec: {nodeName: "${node.metadata.name}", nodeUID: "${node.metadata.uid}"}}, cites: "21d01fe470 6fe2fe28dc"}
-        - {has: {spec: {serviceAccountName: default, serviceAccountUID: "${account.metadata.uid}"}}, cites: "48df6a89ff d92554cb10"}
+        - {has: {spec: {serviceAccountName: s, serviceAccountUID: "${account.metadata.uid}"}}, cites: "48df6a89ff d92554cb10"}
         - {has: {spec.signerName: "${own}.example.com/a"}, cites: "fd931a64ee"}
         - note: an Ed25519 request without a subject and attributes has a fixed beginning and size
           expect: stub.startsWith('MH8wMwIBADAAMCowBQYDK2VwAyEA') && size(stub) == 172
@@ -270,6 +272,7 @@
   needs: [real-containers]
   steps:
     - *material
+    - *account
     - *pod
     - *requested
     - *take

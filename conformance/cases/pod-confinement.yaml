@@ -65,8 +65,7 @@
       with: {spec.ephemeralContainers: [{name: e, image: test}]}
       steps:
         - {status: 200}
-        - {with: {spec.ephemeralContainers.e.ports: [{containerPort: 80, hostPort: 80}]}, invalid: spec.ephemeralContainers,
-           cites: "9fd3061a4d"}
+        - {with: {spec.ephemeralContainers.e.ports: [{containerPort: 80, hostPort: 80}]}, invalid: spec.ephemeralContainers}
 
 - id: documented/pod-confinement/proc-mount
   then: The baseline level admits an unmasked /proc, which only a pod with a user namespace can ask for.
@@ -163,7 +162,9 @@
         spec.containers.1: {name: busy, image: test, args: [burn, 20s], resources: {limits: {cpu: 50m}, requests: {cpu: 1m}}}
         spec.containers.2: {name: greedy, image: test, args: [allocate, --megabytes=96, --after=1s], resources: {limits: {memory: 48Mi}}}
     - {get: Pod/a, wait: 90s, expect: "has(self.status.containerStatuses) && self.status.containerStatuses.all(c, !has(c.state.waiting))"}
-    - exec: Pod/a
+    - if: "!has(self.spec.containers.filter(c, c.name == 'c')[0].resources.limits)"
+      note: a LimitRange of the cluster may have set limits
+      exec: Pod/a
       run: [inside]
       expect:
         - self.output.matches('group (cpu.max. max|cpu/cpu.cfs_quota_us. -1)')

@@ -274,24 +274,27 @@
   needs: [real-containers, dns]
   steps:
     - *headless
-    - {create: Service/web, with: {spec.ports: [{name: http, port: 8081}]}}
+    - {create: Service/web, with: {spec.ports: [{name: http, port: 8081}]}, save: web}
     - {each: [one, two], create: "Pod/pod-${item}", with: {metadata.labels.app: a, spec: {hostname: "${item}", subdomain: bar}}}
     - *base
     - exec: Pod/a
       run: *query
       wait: 120s
-      let: {kind: "0021"}
+      let:
+        kind: "0021"
+        domain: "${suffix.split('.').map(l, (size(l) < 16 ? '0' : '') + '%x%x'.format([size(l), l])).join()}00"
       steps:
         - note: 1f91 is 8081, and the target follows it
           let: {name: "_http._tcp.web.${suffix}"}
-          expect: self.output.contains('1f9103%x'.format(['web']))
+          expect: self.output.contains('1f9103%x'.format(['web']) + domain)
           cites: "d583bd53e5 2d26b6daa4"
         - note: two answers for the port 8080
           let: {name: "_http._tcp.bar.${suffix}"}
           expect:
             - self.output.substring(12, 16) == '0002'
-            - "['one', 'two'].all(h, self.output.contains('1f9003%x03%x'.format([h, 'bar'])))"
+            - "['one', 'two'].all(h, self.output.contains('1f9003%x03%x'.format([h, 'bar']) + domain))"
           cites: "d583bd53e5 263be25550"
+        - {if: *four, run: [dns, "web.${suffix}."], has: {output: "web.${suffix}.: ${web.spec.clusterIP}\n"}, cites: "2d26b6daa4"}
 
 - id: documented/pod-dns/external-name
   then: An ExternalName Service leads to its target through DNS alone, and a target that looks like an address is treated as a name.

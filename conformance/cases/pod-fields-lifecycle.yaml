@@ -80,9 +80,10 @@
           spec.containers.d.livenessProbe.terminationGracePeriodSeconds: 9
     - wait: 120s
       has: {status.containerStatuses.c.state.terminated.exitCode: 137}
+      note: a container that lived for 30 seconds would have had the default grace period
       expect: &lived >-
         self.status.containerStatuses.filter(s, s.name == 'c').map(s, s.state.terminated).all(t,
-        timestamp(t.finishedAt) - timestamp(t.startedAt) >= duration(least))
+        cel.bind(life, timestamp(t.finishedAt) - timestamp(t.startedAt), life >= duration(least) && life < duration('30s')))
       steps:
         - {get: Pod/a, let: {least: 8s}, cites: "06879a386e 7ec21a66f0"}
         - {get: Pod/b, let: {least: 9s}, cites: "1538de43ff 85ab2345dc 0ec643873e"}
@@ -150,14 +151,23 @@
   steps:
     - create: Pod/a
       with:
+        metadata.finalizers: [kubeproof.test/hold]
         spec.terminationGracePeriodSeconds: 4
         spec.containers:
           - {name: c, image: test, args: [signals], lifecycle: {preStop: {exec: {command: [/testpod, sleep]}}}}
           - {name: d, image: test, args: [stubborn], lifecycle: {preStop: &fails {exec: {command: [/testpod, "false"]}}}}
     - &ready {get: Pod/a, wait: 120s, has: {status.conditions.Ready.status: "True"}, save: a}
-    - {delete: Pod/a, has: {metadata.deletionGracePeriodSeconds: 4}, cites: "5fc169f6fa"}
-    - {get: Pod/a, stays: 1s, has: {metadata.name: a}, cites: "5fc169f6fa"}
-    - {get: Pod/a, wait: 60s, status: 404, cites: "0d4328b1da f8bdb0375e e984f41dd8 5fc169f6fa"}
+    - {delete: Pod/a, has: {metadata.deletionGracePeriodSeconds: 4}, save: deleted, cites: "5fc169f6fa"}
+    - get: Pod/a
+      wait: 60s
+      note: the containers end at the deadline, with a margin for a slow kubelet that still rules out the default of 30 seconds
+      expect: >-
+        self.status.containerStatuses.filter(s, s.name in ['c', 'd']).map(s,
+        timestamp(s.state.terminated.finishedAt) - timestamp(deleted.metadata.deletionTimestamp))
+        .all(late, late >= duration('-3s') && late < duration('24s'))
+      cites: "0d4328b1da f8bdb0375e e984f41dd8 5fc169f6fa"
+    - {update: Pod/a, with: {metadata.finalizers: null}}
+    - {get: Pod/a, wait: 60s, status: 404}
 
 - id: documented/pod-fields-lifecycle/shorter-grace-period
   then: A request to delete a pod can shorten its grace period.

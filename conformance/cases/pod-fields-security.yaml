@@ -122,7 +122,7 @@
     - exec: Pod/a
       run: [files, /v, /v/new]
       expect: ["self.output.matches('/v: mode 4[23]')", "self.output.contains(' owner 1000:3000 ')"]
-      cites: "03c1a0cd29"
+      cites: "03c1a0cd29 9608b315e0"
     - each: [/s/..data/k, /m/..data/k]
       run: [files, "${item}"]
       steps:
@@ -165,9 +165,16 @@
       with:
         spec.ephemeralContainers:
           - {name: joined, image: test, targetContainerName: c, args: [meet, 1234h]}
+          - {name: links, image: test, targetContainerName: c, args: &links [inside, /proc/self/ns]}
           - {name: alone, image: test, args: *status, securityContext: {runAsUser: 3000}}
     - {update: Pod/b/ephemeralcontainers, with: {spec.ephemeralContainers: [{name: e, image: test, args: [meet, 1234h]}]}}
     - {get: Pod/a, wait: 120s, has: {status.ephemeralContainerStatuses.joined.state.terminated.exitCode: 0}, cites: "6f73452c72 8b4cd73ddb"}
+    - {exec: Pod/a, run: *links, let: {link: "ns/(ipc|net|pid|uts): link to .*"}, save: target}
+    - logs: Pod/a
+      container: links
+      wait: 120s
+      expect: size(self.text.findAll(link)) == 4 && self.text.findAll(link).sort() == target.output.findAll(link).sort()
+      cites: "8b4cd73ddb"
     - {get: Pod/a, wait: 120s, has: {status.ephemeralContainerStatuses.alone.state.terminated.exitCode: 0}}
     - logs: Pod/a
       steps:

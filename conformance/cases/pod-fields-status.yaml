@@ -82,7 +82,10 @@
         - expect: timestamp(init.state.terminated.finishedAt) - timestamp(init.state.terminated.startedAt) >= duration('1s')
           cites: "d0e133b160 f31eb7264f"
         - {expect: "timestamp(main.state.running.startedAt) >= timestamp(init.state.terminated.finishedAt)", cites: "d0e133b160"}
-        - {expect: "timestamp(a.status.startTime) <= timestamp(init.state.terminated.startedAt)", cites: "a2f6193fc8"}
+        - expect:
+            - timestamp(a.status.startTime) >= timestamp(a.metadata.creationTimestamp) - duration('30s')
+            - timestamp(a.status.startTime) <= timestamp(init.state.terminated.startedAt)
+          cites: "a2f6193fc8"
         - {expect: "main.volumeMounts.exists(m, m.name == 'v' && m.mountPath == '/v' && m.readOnly)", cites: "fc649fb99a"}
         - expect: size(a.status.hostIPs) > 0 && a.status.hostIPs.all(h, node.status.addresses.exists(x, x.address == h.ip))
           cites: "b9b7870d2a 71b051630e"
