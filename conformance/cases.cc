@@ -23,13 +23,14 @@ using Keys = std::initializer_list<std::string_view>;
 
 const Keys kCaseKeys = {"id",         "then",  "since",   "until",       "needs",
                         "leaveAlone", "steps", "bundled", "contradicts", "correction"};
-const Keys kVerbs = {"create", "update", "patch", "get",   "list",    "delete",
-                     "watch",  "exec",   "logs",  "sleep", "request", "webhook"};
+const Keys kVerbs = {"create", "update", "patch",   "get",     "list",   "delete", "watch",   "exec",
+                     "logs",   "sleep",  "request", "webhook", "server", "plugin", "registry"};
 const Keys kExpectations = {"invalid", "status", "has", "expect"};
-const Keys kOtherKeys = {"apiVersion", "in",     "from",   "with",   "body",     "type",        "accept", "dry",
-                         "manager",    "force",  "labels", "fields", "grace",    "propagation", "run",    "container",
-                         "input",      "answer", "as",     "wait",   "stays",    "save",        "let",    "cites",
-                         "each",       "if",     "steps",  "note",   "otherwise"};
+const Keys kOtherKeys = {"apiVersion", "in",        "from",    "with",       "body",    "type",   "accept",
+                         "dry",        "manager",   "force",   "labels",     "fields",  "grace",  "propagation",
+                         "run",        "container", "input",   "answer",     "as",      "wait",   "stays",
+                         "save",       "let",       "cites",   "each",       "if",      "steps",  "note",
+                         "otherwise",  "options",   "headers", "background", "forward", "metrics"};
 // These apply to a group as a whole.
 const Keys kKeysOfGroup = {"steps", "each", "if", "let"};
 
@@ -46,6 +47,8 @@ void CheckStep(const Value& step, const std::string& where, std::vector<std::str
       problems.push_back(where + ": unknown key '" + std::string(key) + "'");
   }
   if (step.empty() || verbs > 1) problems.push_back(where + ": a step must be a mapping with at most one verb");
+  if (step.Has("background") && !step.Has("steps") && !step.Has("save"))
+    problems.push_back(where + ": `background` needs `save`");
   if (step.Has("cites") && !step["cites"].is_string()) problems.push_back(where + ": cites must be a string");
   if (step.Has("cites") && !step.Has("steps") && !has_expectation)
     problems.push_back(where + ": it cites a statement, but has no expectation");
@@ -118,6 +121,7 @@ const Cases& BuiltinCases() {
   static const Cases kCases = [] {
     const char* directory = std::getenv("KUBEPROOF_CASES");
     Result<Cases> cases = directory == nullptr ? ParseCases(EmbeddedCases()) : ReadCases(directory);
+    if (cases.ok()) cases->is_from_directory = directory != nullptr;
     if (cases.ok()) return std::move(cases).value();
     std::fprintf(stderr, "kubeproof: %s\n", cases.status().message().c_str());
     std::_Exit(2);

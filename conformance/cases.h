@@ -17,6 +17,7 @@ inline bool IsCase(std::string_view id) { return id.starts_with("documented/"); 
 struct Cases {
   std::map<std::string, api::Value, std::less<>> by_id;
   api::Value samples;  // a valid object of each kind that has one
+  bool is_from_directory = false;
 };
 
 // The error lists every unknown key and every step that checks nothing although it cites a statement.

@@ -3,7 +3,6 @@
 #include <yaml-cpp/yaml.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <set>
 
 #include "conformance/cases.h"
@@ -85,7 +84,7 @@ KnownDeviation ReadOne(const YAML::Node& item, Origin origin, const std::string&
     }
   }
   // An author's directory replaces the embedded cases, and need not have all of them.
-  const bool is_replaced = origin == Origin::kEmbedded && IsCase(expected.id) && std::getenv("KUBEPROOF_CASES");
+  const bool is_replaced = origin == Origin::kEmbedded && IsCase(expected.id) && BuiltinCases().is_from_directory;
   if (!is_replaced && !BuiltinCatalogue().entries.contains(expected.id))
     problems.push_back(where + "unknown behaviour " + expected.id);
   if (origin == Origin::kUser && !IsDay(expected.expires))

@@ -86,9 +86,11 @@ WebhookAnswer ReviewWith(const Value& question, const Value& answer) {
 Context::ApiResult Actions::Do(const Value& step) {
   const std::string_view verb = VerbOf(step);
   const std::string argument = step[verb].str();
-  if (verb == "request") {
-    const size_t space = argument.find(' ');
-    return Request(argument.substr(0, space), argument.substr(space + 1), step);
+  if (verb == "request") return requests_.Send(argument, step.With("body", WithTestImage(step["body"])));
+  if (verb == "server" || verb == "plugin" || verb == "registry") {
+    const auto start = verb == "server" ? StartServer : verb == "plugin" ? StartPlugin : StartRegistry;
+    peers_.push_back(start(t_, variables_, own_, step));
+    return Value();
   }
   if (verb == "webhook") StartWebhook(step);
   if (verb == "sleep") {
@@ -154,7 +156,7 @@ Context::ApiResult Actions::Create(const Target& target, const Value& step) {
   const bool is_stored = !step["dry"].AsBool() && !target.kind.ends_with("Review");
   const bool is_own = ref.resource.namespaced ? ref.ns == t_.ns() || ref.ns.starts_with(own_)
                                               : api::ToJson(object["metadata"]).find(own_) != std::string::npos;
-  if (is_stored && !is_own && !t_.cluster().Has("disruption"))
+  if (is_stored && !is_own && IsRemote(t_) && !t_.cluster().Has("disruption"))
     t_.NotApplicable("would create a " + target.kind + " without the run's mark; --allow-disruptive allows it");
   const Context::ApiResult made = t_.CreateAt({ref.resource, ref.ns, "", ""}, object, OptionsOf(step));
   if (!made.ok() || !is_stored) return made;
@@ -212,27 +214,10 @@ Context::ApiResult Actions::Patch(const Target& target, const Value& step) {
   return t_.PatchAt(target.ref, kApply, ObjectFor(whole, step, step["body"]), options);
 }
 
-Context::ApiResult Actions::Request(const std::string& method, const std::string& path, const Value& step) {
-  const Value& body = step["body"];
-  const std::string text = body.is_null() || body.is_string() ? body.str() : api::ToJson(WithTestImage(body));
-  const std::string type(step["type"].AsString(text.empty() ? "" : "application/json"));
-  const auto answer = t_.Raw(method, path, type, std::string(step["accept"].AsString("application/json")), text);
-  if (!answer.ok()) return answer.error();
-  Value headers = Value::EmptyObject();
-  for (const auto& [name, value] : answer->headers.fields()) {
-    const std::string key = Lower(name);
-    headers = headers.With(key, headers.Has(key) ? headers[key].str() + "\n" + std::string(value) : std::string(value));
-  }
-  const Result<Value> parsed = api::ParseJson(answer->body);
-  return Obj({{"status", answer->status},
-              {"headers", headers},
-              {"text", answer->body},
-              {"body", parsed.ok() ? *parsed : Value()}});
-}
-
 Context::ApiResult Actions::Logs(const Target& target, const Value& step) {
   const std::string query = "/log?container=" + std::string(step["container"].AsString("c"));
-  const Context::ApiResult answer = Request("GET", client::PathOf(target.ref) + query, Obj({{"accept", "*/*"}}));
+  const Context::ApiResult answer =
+      requests_.Send("GET " + client::PathOf(target.ref) + query, Obj({{"accept", "*/*"}}));
   if (!answer.ok() || (*answer)["status"].AsInt() < 400) return answer;
   return api::ApiStatus(static_cast<int>((*answer)["status"].AsInt()), "Unknown", (*answer)["text"].str());
 }

@@ -8,6 +8,8 @@
 #include <vector>
 
 #include "conformance/behaviours/api/webhooks.h"
+#include "conformance/behaviours/cases/peers.h"
+#include "conformance/behaviours/cases/requests.h"
 #include "conformance/behaviours/cases/variables.h"
 
 namespace kp::conformance::cases {
@@ -15,7 +17,8 @@ namespace kp::conformance::cases {
 class Actions {
  public:
   // `own` begins the name of each object outside the test's namespace.
-  Actions(Context& t, Variables& variables, std::string own) : t_(t), variables_(variables), own_(std::move(own)) {}
+  Actions(Context& t, Variables& variables, std::string own)
+      : t_(t), variables_(variables), own_(std::move(own)), requests_(t, variables) {}
 
   // The step has no expressions left, except in `answer`.
   Context::ApiResult Do(const Value& step);
@@ -30,7 +33,6 @@ class Actions {
   Context::ApiResult Create(const Target& target, const Value& step);
   Context::ApiResult Update(const Target& target, const Value& step);
   Context::ApiResult Patch(const Target& target, const Value& step);
-  Context::ApiResult Request(const std::string& method, const std::string& path, const Value& step);
   Context::ApiResult Logs(const Target& target, const Value& step);
   void LearnKind(const Value& definition);
   void Watch(const Target& target, const Value& step);
@@ -42,6 +44,8 @@ class Actions {
   std::map<std::string, client::Resource> custom_kinds_;
   std::vector<std::unique_ptr<Watcher>> watchers_;
   std::deque<OwnWebhook> webhooks_;
+  std::vector<std::unique_ptr<Peer>> peers_;
+  Requests requests_;
 };
 
 }  // namespace kp::conformance::cases

@@ -49,7 +49,7 @@ bool NamesField(const api::ApiStatus& status, std::string_view fields) {
 
 // How the outcome of the request differs from the expected one, or "".
 std::string WrongOutcome(const Value& step, const Context::ApiResult& result) {
-  const bool is_raw = step.Has("request") && result.ok();
+  const bool is_raw = step.Has("request") && !step.Has("background") && result.ok();
   const int64_t code = !result.ok() ? result.error().code() : is_raw ? (*result)["status"].AsInt() : 200;
   const int64_t expected = step.Has("invalid") ? 422 : step["status"].AsInt(200);
   const bool is_any_success = expected == 200 && !(is_raw && step.Has("status"));
@@ -171,15 +171,8 @@ class CaseRun {
   Context::ApiResult Act(const Value& step) {
     if (!step.Has("as")) return actions_.Do(step);
     (void)t_.ns();
-    const Value& as = step["as"];
-    fixtures::Identity identity{.user = as["user"].str(),
-                                .bearer_token = as["token"].str(),
-                                .anonymous = as["anonymous"].AsBool(),
-                                .acts_as = as["impersonates"].str()};
-    for (const Value& group : as["groups"].items()) identity.groups.push_back(group.str());
-    for (const Value& group : as["impersonatedGroups"].items()) identity.acts_as_groups.push_back(group.str());
     std::optional<Context::ApiResult> result;
-    t_.As(identity, [&] { result = actions_.Do(step); });
+    t_.As(IdentityOf(step["as"]), [&] { result = actions_.Do(step); });
     return *result;
   }
 
@@ -189,7 +182,7 @@ class CaseRun {
     if (std::string wrong = WrongOutcome(step, result); !wrong.empty()) return wrong;
     const Value self = result.ok() ? *result : result.error().ToValue();
     variables_.Set("self", self);
-    if (step.Has("save") && !step.Has("watch")) variables_.Set(step["save"].str(), self);
+    if (step.Has("save") && !step.Has("watch") && !step.Has("background")) variables_.Set(step["save"].str(), self);
     const Result<Value> parts = variables_.Filled(has);
     if (!parts.ok()) return parts.status().message();
     if (std::string missing = MissingPart(self, *parts); !missing.empty()) return missing;

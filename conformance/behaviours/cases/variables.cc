@@ -51,6 +51,9 @@ std::string Difference(const Value& actual, const Value& expected, const std::st
   const bool are_maps = expected.is_object() && actual.is_object();
   const bool are_lists = expected.is_array() && actual.is_array() && actual.size() == expected.size();
   if (!are_maps && !are_lists) {
+    // A whole number in a case is an integer, even if it is written as 1.0.
+    const bool is_same_number = expected.type() == Value::Type::kInt && actual == Value(expected.AsDouble());
+    if (is_same_number) return "";
     return actual == expected ? "" : path + " is " + api::ToJson(actual) + ", but must be " + api::ToJson(expected);
   }
   std::string difference;
