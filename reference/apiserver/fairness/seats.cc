@@ -40,11 +40,13 @@ void Seats::Configure(const std::vector<Value>& levels) {
     // Those that wait keep their places.
     const auto queues = static_cast<size_t>(queuing["queues"].AsInt());
     if (level.queues.size() < queues || level.waiting == 0) level.queues.resize(queues);
+    level.is_jail = level.most == 0 && queues > 0;
   }
 }
 
 // Others need what they keep for themselves, but a level's own seats are its own even if they are lent at the moment.
 bool Seats::HasRoom(const Level& level, int seats) const {
+  if (level.is_jail) return false;
   if (level.exempt || level.in_use == 0 || level.in_use + seats <= level.own) return true;
   if (level.in_use + seats > level.most) return false;
   int taken = 0;
@@ -58,9 +60,12 @@ bool Seats::HasRoom(const Level& level, int seats) const {
 Seats::Queue& Seats::ShortestFor(Level& level, uint64_t flow) {
   Queue* shortest = nullptr;
   uint64_t draw = flow;
-  for (size_t card = 0; card < level.hand; ++card) {
+  std::vector<size_t> dealt;
+  while (dealt.size() < std::min(level.hand, level.queues.size())) {
     draw = draw * 6364136223846793005ULL + 1442695040888963407ULL;
-    Queue& queue = level.queues[(draw >> 33) % level.queues.size()];
+    size_t card = (draw >> 33) % level.queues.size();
+    while (std::ranges::count(dealt, card) > 0) card = (card + 1) % level.queues.size();
+    Queue& queue = level.queues[dealt.emplace_back(card)];
     if (shortest == nullptr || queue.requests.size() < shortest->requests.size()) shortest = &queue;
   }
   return *shortest;

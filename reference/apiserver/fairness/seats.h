@@ -50,9 +50,10 @@ class Seats {
   };
   struct Level {
     bool exempt = false;
-    int own = 0;   // seats
-    int kept = 0;  // of these, that are not lent
-    int most = 0;  // with borrowed ones
+    bool is_jail = false;  // it queues, and neither has nor borrows seats
+    int own = 0;           // seats
+    int kept = 0;          // of these, that are not lent
+    int most = 0;          // with borrowed ones
     int in_use = 0;
     size_t hand = 1;
     size_t length = 0;  // of a queue, at most
