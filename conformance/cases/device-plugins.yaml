@@ -230,6 +230,13 @@
               nodeSelector: ${there}
               pool: {name: p, resourceSliceCount: 1}
               devices: "${['c', 'b', 'a'].map(d, {'name': 'for-' + d, 'attributes': {'model': {'string': d}}})}"
+    - &operations
+      request: GET /api/v1/nodes/${node}/proxy/metrics
+      accept: text/plain
+      metrics:
+        prepared: dra_operations_duration_seconds_bucket{operation_name="PrepareResources",le="+Inf"}
+        unprepared: dra_operations_duration_seconds_bucket{operation_name="UnprepareResources",le="+Inf"}
+      save: earlier
     - each: [{name: a, model: a}]
       steps: &consume
         - create: ResourceClaim/${item.name}
@@ -273,6 +280,16 @@
       options: {pod: plugin, socket: "${lister}", call: Get, request: {pod_name: a, pod_namespace: "${ns}"}}
       expect: reply.response.pod_resources.containers.exists(c, c.name == 'c' && c.dynamic_resources == used)
       cites: "4c7aa7c6ff 12ce830f15"
+    - <<: *operations
+      save: running
+      wait: true
+      expect: self.types.prepared == 'histogram' && self.metrics.prepared > earlier.metrics.prepared
+      cites: "156a8e061d"
+    - {each: [a, more], delete: "Pod/${item}"}
+    - <<: *operations
+      wait: 60s
+      expect: self.types.unprepared == 'histogram' && self.metrics.unprepared > running.metrics.unprepared
+      cites: "6733dcb24e"
 
 - id: documented/device-plugins/driver-downtime
   then: >-

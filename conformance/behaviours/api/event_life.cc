@@ -11,7 +11,7 @@ using client::PatchType;
 BEHAVIOUR("api/event/lasts-an-hour") {
   const Value about = Obj({{"kind", "Pod"}, {"name", "p"}, {"namespace", t.ns()}});
   const Value event = Obj({{"involvedObject", about}, {"reason", "Tested"}, {"message", "text"}, {"type", "Normal"}});
-  t.Cite("6d979da121");
+  t.Cite("03864896e7 6d979da121");
   // A new leader of the store gives each lease its whole time again, so no fault may end the old one.
   t.Once([&] {
     for (const char* name : {"kept", "renewed"}) t.MustCreate(kEvents, event.With("metadata", Named(name)["metadata"]));
