@@ -100,7 +100,7 @@
           invalid: spec.ephemeralContainers
           steps:
             - {each: [{imagePullPolicy: Sometimes}], cites: "6f6e6d679e"}
-            - {each: [{name: A}, {name: a.b}, {name: -a}], cites: "d6b267040f"}
+            - {each: [{name: A}, {name: a.b}, {name: -a}, {name: "${lists.range(64).map(i, 'a').join()}"}], cites: "d6b267040f"}
             - {each: [{name: c}, {name: i}], cites: "14adb7a562"}
             - {each: *g, cites: "94064f5fd6"}
             - {each: *h, cites: "67d6751e22"}
@@ -143,7 +143,7 @@
         - {let: {path: preemptionPolicy, values: [Never, PreemptLowerPriority]}, steps: *enumeration, cites: "3e8ef7f905"}
         - let: {path: dnsPolicy, values: [ClusterFirstWithHostNet, ClusterFirst, Default, None]}
           steps: *enumeration
-          cites: "49f7a1ce98 b8293b0e43"
+          cites: "49f7a1ce98"
         - {let: {path: securityContext.fsGroupChangePolicy, values: [OnRootMismatch, Always]}, steps: *enumeration, cites: "7783aaa8e7"}
         - if: release >= 33
           let: {path: securityContext.supplementalGroupsPolicy, values: [Merge, Strict]}
@@ -199,6 +199,10 @@
           steps:
             - {let: {path: readinessProbe.failureThreshold, good: [1], bad: [-1]}, steps: *range, cites: "14c29753a1"}
             - {let: {path: readinessProbe.successThreshold}, steps: *range, cites: "676136babc"}
+            - each: [failureThreshold, successThreshold]
+              with: {"spec.containers.c.readinessProbe.${item}": 0}
+              expect: "self.spec.containers.filter(c, c.name == 'c')[0].readinessProbe[item] >= 1"
+              cites: "14c29753a1 676136babc"
             - {let: {path: livenessProbe.terminationGracePeriodSeconds, bad: [-1, 0]}, steps: *range, cites: "7ec21a66f0"}
         - with: {spec.containers.c: {env: [{name: A}], envFrom: [{configMapRef: {name: a}}]}}
           steps:
@@ -414,7 +418,7 @@
     - with: [*idle, {spec.resourceClaims: [{name: r, resourceClaimName: r}, {name: s, resourceClaimName: s}]}]
       steps:
         - {create: Pod/a, with: {spec.containers.c.resources.claims: [{name: r}]}}
-        - each: [A, a.b, -a]
+        - each: [A, a.b, -a, "${lists.range(64).map(i, 'a').join()}"]
           create: Pod/b
           dry: true
           with: {spec.resourceClaims.0.name: "${item}"}
@@ -451,3 +455,23 @@
     - {create: Pod/a, dry: true, wait: true, with: {spec: {runtimeClassName: "${own}", overhead: {cpu: 10m}}}}
     - {create: Pod/a, dry: true, with: {spec: {runtimeClassName: "${own}", overhead: {cpu: 20m}}}, status: 403}
     - {create: Pod/a, dry: true, with: {spec.overhead.cpu: 10m}, status: 403}
+
+- id: documented/pod-fields-validation/dns-config-with-each-policy
+  then: With each DNS policy, the search domain and the option in a pod's dnsConfig reach its resolver. A pod needs no dnsConfig.
+  needs: [real-containers]
+  steps:
+    - {create: Pod/a, dry: true, status: 200, cites: "b8293b0e43"}
+    - each: [ClusterFirstWithHostNet, ClusterFirst, Default, None]
+      create: Pod/${item.lowerAscii()}
+      with:
+        spec.dnsPolicy: ${item}
+        spec.dnsConfig: {nameservers: [192.0.2.1], searches: [added.invalid], options: [{name: ndots, value: "7"}]}
+      status: 200
+      cites: "b8293b0e43"
+    - each: [clusterfirstwithhostnet, clusterfirst, default, none]
+      steps:
+        - {get: "Pod/${item}", wait: 90s, has: {status.conditions.Ready.status: "True"}}
+        - exec: Pod/${item}
+          run: [cat, /etc/resolv.conf]
+          expect: self.output.contains('added.invalid') && self.output.contains('ndots:7')
+          cites: "b8293b0e43"

@@ -59,7 +59,7 @@
       labels: app=a
       wait: true
       expect: "size(self.items) == 2 && self.items.exists_one(p, has(p.spec.nodeName))"
-      cites: "815bd1e8b1 005311387a"
+      cites: "815bd1e8b1 005311387a 8a77761cba"
 - id: documented/pod-placement-facts/pod-level-requests
   then: The scheduler reserves the pod-level request, and not the smaller one of the container.
   since: "1.34"

@@ -6,6 +6,7 @@
     - with: {spec.schedulerName: "${own}"}
       steps:
         - {create: Pod/none}
+        - {create: Pod/unlimited, with: {spec.containers.c.resources.requests: {cpu: 10m, memory: 32Mi}}}
         - {create: Pod/fixed, with: {spec.containers.c.resources.limits: {cpu: 100m, memory: 64Mi, ephemeral-storage: 1Gi}}}
         - {create: Pod/burst, with: {spec.containers.c.resources: &burst {requests: {cpu: 10m, memory: 32Mi}, limits: {cpu: 100m,
            memory: 64Mi}}}}
@@ -28,6 +29,11 @@
           with: {spec.containers.c.resources: "${item}"}
           invalid: spec
           cites: "284febe6cd afcc30e81d"
+        - update: Pod/unlimited/resize
+          each: [cpu, memory]
+          with: {"spec.containers.c.resources.requests.${item}": null}
+          invalid: spec
+          cites: "555a1c1973"
         - update: Pod/burst/resize
           steps:
             - {with: {spec.containers.c.resources.requests: {cpu: 20m}}, status: 200, cites: "555a1c1973"}
@@ -181,4 +187,4 @@
       has:
         status.observedGeneration: ${changed.metadata.generation}
         status.containerStatuses.c.imageID: ${pod.status.containerStatuses.filter(c, c.name == 'c')[0].imageID}
-      cites: "1be52ede4b cd9051ac35"
+      cites: "1be52ede4b"

@@ -9,7 +9,8 @@
       steps:
         - {body: {metadata: {labels: {"pod-security.kubernetes.io/${item}": other}}}, invalid: metadata.labels}
         - {body: {metadata: {labels: {"pod-security.kubernetes.io/${item}-version": other}}}, invalid: metadata.labels}
-    - let:
+    - &pod
+      let:
         post: POST /api/v1/namespaces/${ns}/pods?dryRun=All
         older: {runAsNonRoot: true, allowPrivilegeEscalation: false}
     - each:
@@ -36,3 +37,32 @@
           expect: item.code == 403 || ('warning' in self.headers && self.headers.warning.contains('PodSecurity')) == item.warns
           cites: "f2ec698d14 b507466194"
 
+- id: documented/pod-security-modes/audit-labels
+  then: The two labels of the mode audit choose the level and the version by which a pod is judged, as the API server's metric shows.
+  leaveAlone: [security, namespaceLevel]
+  bundled: has no metric pod_security_evaluations_total
+  steps:
+    - *pod
+    - each: [[restricted, v1.21], [baseline, v1.22]]
+      let:
+        series: 'pod_security_evaluations_total[{]decision="deny",mode="audit",policy_level="${item[0]}",policy_version="${item[1]}".*'
+      steps:
+        - &metrics {request: GET /metrics, accept: text/plain, save: before}
+        - patch: Namespace/${ns}
+          body:
+            metadata:
+              labels:
+                pod-security.kubernetes.io/enforce: privileged
+                pod-security.kubernetes.io/warn: ${item[0]}
+                pod-security.kubernetes.io/audit: ${item[0]}
+                pod-security.kubernetes.io/audit-version: ${item[1]}
+        - request: ${post}
+          note: the warning shows that the labels are in effect
+          body: {metadata: {name: a}, spec: {hostPID: true, containers: [{name: c, image: test}]}}
+          wait: true
+          expect: self.headers.?warning.orValue('').contains(item[0])
+        - <<: *metrics
+          save: later
+          wait: true
+          expect: size(self.text.findAll(series)) > 0 && self.text.findAll(series) != before.text.findAll(series)
+          cites: "f2ec698d14 b507466194"

@@ -352,6 +352,11 @@
           has: &policy {spec.template.spec.containers.c.imagePullPolicy: IfNotPresent}
           cites: "ab0b31c23c"
         - {update: Deployment/a, with: {spec.template.spec.containers.c.image: "${repository}:latest"}, has: *policy, cites: "ab0b31c23c"}
+        - {create: PodTemplate/a, with: {template.spec.containers.c.image: "${repository}"}}
+        - update: PodTemplate/a
+          with: {template.spec.containers.c.image: "${repository}@${digest}"}
+          has: {template.spec.containers.c.imagePullPolicy: Always}
+          cites: "ab0b31c23c"
 - id: documented/pod-spec-rules/pull-policy-without-tag
   then: An image without a tag or with the tag latest gets the pull policy Always.
   contradicts: "d9b3bc7c0e"

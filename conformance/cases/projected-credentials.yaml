@@ -142,7 +142,6 @@
             - {each: [{example.com/A_b: "any text\n€ {"}], has: {"${field}.userAnnotations": "${item}"}, cites: "1633f90efb 46434e57a9"}
             - {each: [{a: b}, {example.com/a b: c}, {example.com/-a: c}], invalid: spec.volumes, cites: "1633f90efb"}
         - with: {"${field}": {signerName: kubernetes.io/a, maxExpirationSeconds: "${item}"}}
-          cites: "97835ae034"
           steps:
             - {each: [86400], has: {metadata.name: a}}
             - {each: [86401], invalid: spec.volumes}

@@ -10,7 +10,7 @@
         spec.containers.c.volumeMounts: [{name: v, mountPath: /v}]
         spec.volumes:
           - {name: v, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}}
-    - {get: Pod/a, wait: 180s, has: {status.phase: Running}, save: pod, cites: "88b810edf4 9239fdb4a3 1086490cd8"}
+    - {get: Pod/a, wait: 180s, has: {status.phase: Running}, save: pod, cites: "1086490cd8"}
     - {get: PersistentVolumeClaim/a-v, save: claim}
     - {get: "PersistentVolume/${claim.spec.volumeName}", save: volume}
     - {get: "StorageClass/${claim.spec.storageClassName}", save: usual}
@@ -23,14 +23,16 @@
         - get: CSINode/${pod.spec.nodeName}
           expect: self.spec.drivers.exists(d, d.name == volume.spec.csi.driver && d.nodeID != '')
           cites: "3efc8967c9 a38054e40b 95fc2f6133"
-        - get: CSINode/${pod.spec.nodeName}
-          expect: >-
-            self.spec.drivers.all(d, !has(d.topologyKeys) || d.topologyKeys == null || d.topologyKeys.all(k, k in node.metadata.labels))
+        - {get: "CSINode/${pod.spec.nodeName}", save: registered}
+        - let:
+            keys: ${registered.spec.drivers.filter(d, has(d.topologyKeys) && d.topologyKeys != null).map(d, d.topologyKeys).flatten()}
+        - if: size(keys) > 0
+          expect: keys.all(k, k in node.metadata.labels)
           cites: "6a2e4793e7"
-        - list: VolumeAttachment
-          expect: >-
-            self.items.filter(a, a.spec.source.?persistentVolumeName.orValue('') == volume.metadata.name)
-            .all(a, a.spec.attacher == volume.spec.csi.driver && a.status.attached)
+        - {list: VolumeAttachment, save: listed}
+        - let: {attachments: "${listed.items.filter(a, a.spec.source.?persistentVolumeName.orValue('') == volume.metadata.name)}"}
+        - if: size(attachments) > 0
+          expect: attachments.all(a, a.spec.attacher == volume.spec.csi.driver && a.status.attached)
           cites: "3993600456 868a93f826 c437185668"
     - {delete: Pod/a}
     - {get: "PersistentVolume/${claim.spec.volumeName}", wait: 180s, status: 404}

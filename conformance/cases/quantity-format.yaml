@@ -10,7 +10,7 @@
       steps:
         - {each: [["12", "12"], [12, "12"]], cites: "fab8cc2e44 ad3927a970"}
         - each: [["1.50", 1500m], [".5", 500m], ["2000.", 2k], ["+2000", 2k], [1024Ki, 1Mi], [1024Mi, 1Gi], [1024Gi, 1Ti], [1024Ti, 1Pi],
-                 [1024Pi, 1Ei]]
+                 [1024Pi, 1Ei], ["1234567890.0", "1234567890"]]
           cites: "fab8cc2e44 959544bd3c"
         - each: [[1000m, "1"], ["1000", 1k], [1000k, 1M], [1000M, 1G], [1000G, 1T], [1000T, 1P], [1000P, 1E]]
           cites: "ebb24e0d78"
@@ -23,6 +23,12 @@
       steps:
         - {each: [1 Gi, 1GiB, "1.2.3", "1,5", "0x10", 1e3Ki], cites: "fab8cc2e44 959544bd3c"}
         - {each: [1K, 1ki, 1g], cites: "c5d5ec9f7e ebb24e0d78"}
+    - create: PodTemplate/a
+      dry: true
+      note: a negative quantity is parsed, and only then rejected as a size
+      with: {template.spec.volumes: [{name: v, emptyDir: {sizeLimit: -2Ki}}]}
+      invalid: template.spec.volumes[0].emptyDir
+      cites: "959544bd3c"
 - id: documented/quantity-format/canonical-form
   then: A quantity is returned with the same family of suffix, without a fraction, and with the largest suffix that loses nothing.
   steps:

@@ -164,7 +164,7 @@
 - id: documented/quota-limits/namespace-conditions
   then: A namespace that is being deleted has conditions with a status, a one-word reason and the time of their last change.
   steps:
-    - {create: "Namespace/${own}"}
+    - {create: "Namespace/${own}", with: {metadata.finalizers: [kubeproof.test/hold]}}
     - {create: ConfigMap/a, in: "${own}", with: {metadata.finalizers: [kubeproof.test/hold]}}
     - {delete: "Namespace/${own}"}
     - get: Namespace/${own}
@@ -173,10 +173,24 @@
       steps:
         - {expect: "self.status.conditions.all(c, c.status in ['True', 'False', 'Unknown'])", cites: "7782a58d20"}
         - {expect: "self.status.conditions.all(c, c.reason.matches('^[A-Z][A-Za-z]+$'))", cites: "6e6535da2b"}
+        - {expect: "size(self.status.conditions.map(c, c.reason).distinct()) == size(self.status.conditions)", cites: "6e6535da2b"}
         - expect: >-
             self.status.conditions.all(c, timestamp(c.lastTransitionTime) > timestamp(self.metadata.deletionTimestamp) - duration('10s'))
+          save: held
           cites: "1c8ce6972a"
+    - sleep: 2s
     - {patch: ConfigMap/a, in: "${own}", body: {metadata: {finalizers: null}}}
+    - get: Namespace/${own}
+      wait: 90s
+      has: {status.conditions.NamespaceFinalizersRemaining.status: "False"}
+      save: freed
+    - {patch: "Namespace/${own}", body: {metadata: {finalizers: null}}}
+    - note: other conditions can change with the health of aggregated APIs
+      expect: >-
+        freed.status.conditions.filter(c, c.type in ['NamespaceFinalizersRemaining', 'NamespaceDeletionGroupVersionParsingFailure'])
+        .all(c, held.status.conditions.exists(o, o.type == c.type &&
+        (c.status == o.status ? c.lastTransitionTime == o.lastTransitionTime : c.lastTransitionTime > o.lastTransitionTime)))
+      cites: "1c8ce6972a"
 
 - id: documented/quota-limits/unknown-scheduler
   then: A pod for a scheduler that does not exist gets no events, while another pod is scheduled.

@@ -103,12 +103,14 @@
   then: Get, list and watch are separate permissions, and each of them reveals the data of a Secret.
   steps:
     - {create: Secret/s, with: {stringData.a: hidden}}
-    - each: [get, list, watch]
+    - &readers
+      each: [get, list, watch]
       steps:
         - {create: "Role/${item}", with: {rules: [{verbs: ["${item}"], apiGroups: [""], resources: [secrets]}]}}
         - create: RoleBinding/${item}
           with: {roleRef: {kind: Role, name: "${item}"}, subjects: [{kind: User, name: "${own}-${item}"}]}
-    - let:
+    - &paths
+      let:
         paths:
           get: /api/v1/namespaces/${ns}/secrets/s
           list: /api/v1/namespaces/${ns}/secrets
@@ -119,6 +121,20 @@
       steps:
         - {request: "GET ${paths[verb]}", wait: true, expect: "self.text.contains('aGlkZGVu')", cites: "14e981a027 f827b29297 03f5703783"}
         - {each: [get, list, watch], if: item != verb, request: "GET ${paths[item]}", status: 403, cites: "14e981a027"}
+
+- id: documented/rbac-grants/verbs-of-head
+  then: A HEAD request is authorized with the same verb as a GET request. Only then does it fail, because resources do not serve HEAD.
+  bundled: serves HEAD requests for resources
+  steps:
+    - *readers
+    - *paths
+    - each: [get, list, watch]
+      let: {verb: "${item}"}
+      as: {user: "${own}-${verb}"}
+      cites: "14e981a027"
+      steps:
+        - {request: "HEAD ${paths[verb]}", wait: true, status: 405}
+        - {each: [get, list, watch], if: item != verb, request: "HEAD ${paths[item]}", status: 403}
 
 - id: documented/rbac-grants/names-in-requests
   then: The name in a request to get, update, patch or delete an object is part of what is authorized.
@@ -158,6 +174,20 @@
         - {update: RoleBinding/r, from: {roleRef: {kind: Role, name: r}}, cites: "6648283c2f"}
     - {update: Role/r, with: {rules.1: {verbs: [create, update], apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings]}}}
     - {as: {user: "${own}"}, dry: true, wait: true, status: 200, steps: *rbac-writes}
+    - {create: "ClusterRole/${own}", with: {rules: ["${rule}"]}}
+    - create: ClusterRoleBinding/${own}
+      with: {roleRef: &wide {kind: ClusterRole, name: "${own}"}, subjects: [{kind: User, name: "${own}"}]}
+    - as: {user: "${own}"}
+      dry: true
+      status: 403
+      steps: &cluster-writes
+        - {create: "ClusterRole/${own}-new", with: {rules: ["${rule}"]}, cites: "134be09962"}
+        - {update: "ClusterRole/${own}", from: {rules: ["${rule}"]}, cites: "134be09962"}
+        - {create: "ClusterRoleBinding/${own}-new", with: {roleRef: *wide}, cites: "6648283c2f"}
+        - {update: "ClusterRoleBinding/${own}", from: {roleRef: *wide}, cites: "6648283c2f"}
+    - update: ClusterRole/${own}
+      with: {rules.1: {verbs: [create, update], apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles, clusterrolebindings]}}
+    - {as: {user: "${own}"}, dry: true, wait: true, status: 200, steps: *cluster-writes}
 
 - id: documented/rbac-grants/authorization-precedes-admission
   then: An admission webhook sees only requests that have been authorized.

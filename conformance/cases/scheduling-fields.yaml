@@ -4,7 +4,7 @@
   steps:
     - <<: &node {create: Node, dry: true, from: {metadata: {name: "${own}"}}}
       steps:
-        - let: {good: [.example.com, -a], bad: [_a, .A, ".", " a"], field: metadata.name}
+        - let: {good: [.example.com, -a], bad: [_a, .A, ".", " a", "${lists.range(127).map(i, '.a').join()}"], field: metadata.name}
           with: {metadata.name: "${own}${item}"}
           cites: "6e713080a2 bfcd26af4c"
           steps: &values
@@ -173,7 +173,7 @@
     - create: RuntimeClass/${own}
       from: {handler: a, overhead: {podFixed: {cpu: 10m}}}
       steps:
-        - let: {good: [a-1], bad: ["", A, a.b, a_b], field: handler}
+        - let: {good: [a-1], bad: ["", A, a.b, a_b, "${lists.range(64).map(i, 'a').join()}"], field: handler}
           dry: true
           with: {handler: "${item}"}
           steps: *values
@@ -198,6 +198,7 @@
     - <<: &class {create: "PriorityClass/${own}", dry: true, from: {value: 7}}
       steps:
         - {has: {value: 7, globalDefault: null, description: null}, cites: "8c1527b4bf"}
+        - {with: {globalDefault: text}, status: 400, note: the field is known and has a type, cites: "8c1527b4bf"}
         - {has: {preemptionPolicy: PreemptLowerPriority}, cites: "c08cad4689"}
         - {with: &text {description: "Any text: {ü}\n/ *"}, has: *text, cites: "f9f45b672b 65ec4aeb34 8c1527b4bf"}
 

@@ -10,7 +10,11 @@
         - {create: Secret/a, with: {data: {"${item.key}": YQ==}}, cites: "a39e721fdb 552019b5e3"}
         - {create: Secret/a, with: {stringData: {"${item.key}": a}}, cites: "552019b5e3"}
     - {create: Secret/a.b-1, dry: true, status: 200, cites: "95aab73f26"}
-    - {each: [A, a_b, -a, "a..b"], create: "Secret/${item}", dry: true, invalid: metadata.name, cites: "95aab73f26"}
+    - each: [A, a_b, -a, "a..b", "${lists.range(127).map(i, 'a').join('.')}a"]
+      create: Secret/${item}
+      dry: true
+      invalid: metadata.name
+      cites: "95aab73f26"
 
 - id: documented/secret-data/defaults-and-types
   then: Secrets and ConfigMaps are mutable by default, a Secret may have any type, and a TLS Secret needs two keys of any content.

@@ -81,8 +81,7 @@
           has: {spec.ports.0.appProtocol: "${item}"}
           steps:
             - {each: [http, postgresql], cites: "fad8db7e44"}
-            - {each: [kubernetes.io/ws], cites: "618dc1634d"}
-            - {each: [kubernetes.io/wss], cites: "d70fa49077"}
+            - {each: [kubernetes.io/ws, kubernetes.io/wss]}
 
 - id: documented/service-fields/external-ips
   then: A Service of any type can have external IPs.
@@ -111,7 +110,6 @@
         - each: [TCP, UDP, SCTP]
           with: {status.loadBalancer.ingress: [{ip: 192.0.2.1, ports: [{port: 80, protocol: "${item}"}]}]}
           has: {status.loadBalancer.ingress.0.ports.0.protocol: "${item}"}
-          cites: "12f7aa5acb"
 
 - id: documented/service-fields/selector-of-external-name
   then: A selector yields EndpointSlices for the three types with a cluster IP, but not for an ExternalName Service.

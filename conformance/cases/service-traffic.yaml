@@ -90,6 +90,10 @@
     - {exec: Pod/client, run: *many, wait: 60s, expect: *far, cites: "d1925a18f3 68fcea278d"}
     - {update: Service/a, with: {spec.internalTrafficPolicy: Local}}
     - {exec: Pod/client, run: *many, wait: 60s, expect: *near, cites: "ded2082fdd"}
+    - {update: EndpointSlice/a, with: {endpoints.1.nodeName: "${near.spec.nodeName}"}, note: both endpoints now count as local}
+    - {exec: Pod/client, run: *many, wait: 60s, expect: *far, cites: "68fcea278d"}
+    - {update: EndpointSlice/a, with: {endpoints.1.nodeName: "${far.spec.nodeName}"}}
+    - {exec: Pod/client, run: *many, wait: 60s, expect: *near}
     - {update: Service/a, with: {spec.internalTrafficPolicy: Cluster}}
     - {update: EndpointSlice/a, with: {endpoints.0.conditions.serving: false, endpoints.1.conditions: {ready: false, terminating: true}}}
     - {exec: Pod/client, run: *many, wait: 60s, expect: *far, cites: "0e4811fc63"}
@@ -214,13 +218,13 @@
       run: &external [repeat, "30", get, "${door}"]
       wait: 60s
       expect: *even
-      cites: "cc5cd0df09 538b0609b3 bfdb051c61"
+      cites: "538b0609b3 bfdb051c61"
     - {update: Service/a, with: {spec.externalTrafficPolicy: Local}}
     - exec: Pod/outside
       wait: 60s
       cites: "a6c9db8a16 a2aa524024"
       steps:
-        - {run: *external, expect: *far, cites: "cc5cd0df09 a6c9db8a16 a2aa524024 bfdb051c61"}
+        - {run: *external, expect: *far, cites: "a6c9db8a16 a2aa524024 bfdb051c61"}
         - {run: [get, "${door}/client"], has: {output: "200\nclient ${near.status.hostIP}\n"}}
     - {exec: Pod/z, run: [get, "localhost:8080/set/readyz/500"]}
     - {exec: Pod/outside, run: [get, "${door}"], wait: 60s, has: {exitCode: 1}, cites: "a2aa524024 bfdb051c61"}

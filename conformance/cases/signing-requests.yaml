@@ -94,7 +94,6 @@
         - {dry: true, with: {status.conditions.2: {type: Other, status: "True"}}, invalid: status.conditions, cites: "9777b06ae7"}
         - dry: true
           expect: timestamp(self.status.conditions[1].lastUpdateTime) >= timestamp(self.metadata.creationTimestamp) - duration('10s')
-          cites: "afe36f67b9"
         - dry: true
           expect: &is-recent >-
             timestamp(self.status.conditions[1].lastTransitionTime) >= timestamp(self.metadata.creationTimestamp) - duration('10s')
@@ -145,6 +144,16 @@
         - {update: "ClusterRole/${own}", with: {rules.1: {verbs: [approve], resourceNames: ["${own}.example.com/${item.path}"]}}}
         - {<<: *approve, as: {user: "${own}"}, dry: true, wait: true, status: "${item.code}", cites: "bdc3ef9dc0 34cd6f25ce"}
     - *approve
+    - each: [{verbs: [get], code: 403}, {verbs: [get, update], code: 200}]
+      steps:
+        - {update: "ClusterRole/${own}", with: {rules.0.verbs: "${item.verbs}"}}
+        - update: CertificateSigningRequest/${own}/approval
+          with: {status.conditions.Approved.reason: Revised}
+          as: {user: "${own}"}
+          dry: true
+          wait: true
+          status: ${item.code}
+          cites: "34cd6f25ce"
     - &sign
       update: CertificateSigningRequest/${own}/status
       as: {user: "${own}"}
@@ -242,11 +251,36 @@
         - {expect: *lasts-an-hour, cites: "eebbc6ece6 318a3c49e6 f0aa7dbec9"}
         - if: row.role == 'client'
           expect: [*no-other, *for-clients, "!der.contains('+<6><1><5><5><7><3><1>')"]
-          cites: "d240bcea57 1afb550093"
+          cites: "d240bcea57 1afb550093 f08e7c5202"
         - if: row.role == 'server'
           expect: [*no-other, "der.contains('+<6><1><5><5><7><3><1>') && der.contains('a.kubeproof.test<135><4><192><0><2><1>')"]
           cites: "c24e73c09e"
         - {if: size(row.more) == 0, expect: *signs, cites: "d240bcea57 c24e73c09e"}
+
+- id: documented/signing-requests/longest-lifetime
+  then: A kubelet signer gives a request for 68 years the same lifetime as a request that names none.
+  steps:
+    - *nodes
+    - each: [client, server]
+      let: {row: {role: "${item}", more: []}, request: "${item == 'client' ? client : server}", lifetimes: []}
+      steps:
+        - each: [null, 2147483647]
+          let: {seconds: "${item}", name: "${own}-${row.role}-${size(lifetimes)}"}
+          steps:
+            - create: CertificateSigningRequest/${name}
+              with:
+                - *spec
+                - spec: {signerName: "${signers[row.role]}", expirationSeconds: "${seconds}"}
+                  spec.usages: [digital signature, "${row.role} auth"]
+            - *approve-named
+            - {<<: *issued, cites: "eebbc6ece6 318a3c49e6"}
+            - *decode
+            - let:
+                lifetimes: >-
+                  ${cel.bind(t, der.findAll('[0-9]{12}Z').map(s, int(timestamp('20%s-%s-%sT%s:%s:%sZ'.format([0, 2, 4, 6, 8, 10].map(i,
+                  s.substring(i, i + 2)))))), lifetimes + [t[1] - t[0]])}
+        - expect: lifetimes[1] - lifetimes[0] < 600 && lifetimes[0] - lifetimes[1] < 600
+          cites: "eebbc6ece6 318a3c49e6"
 
 - id: documented/signing-requests/kubelet-restrictions
   then: The two kubelet signers fail an approved request with another subject, further usages or forbidden kinds of names.

@@ -46,7 +46,10 @@
           wait: true
           has: {spec.from: nothing}
           cites: "c487cf1fd3"
-        - {watch: Thing, save: events}
+        - request: GET /apis/${own}.example.com/v2/namespaces/${ns}/things?watch=1&timeoutSeconds=1&fieldSelector=metadata.name%3Dold
+          wait: true
+          expect: "self.text.matches('\"from\": ?\"v1\"')"
+          cites: "d6f2b1963c"
         - get: Thing/old
           stays: 1s
           has: {spec.from: v1, metadata.resourceVersion: "${old.metadata.resourceVersion}"}

@@ -63,6 +63,23 @@
     - {update: "ValidatingAdmissionPolicy/${own}", with: {spec.matchConstraints.resourceRules.0.scope: Namespaced}}
     - {create: ConfigMap/a, dry: true, wait: true, status: 422, cites: "68dc1fcf3c"}
 
+- id: documented/validating-policies/equivalent-groups
+  then: An equivalent rule for the Events of one API group also matches those of the other group.
+  bundled: matches policies with equivalent versions, but not with equivalent groups
+  steps:
+    - create: ValidatingAdmissionPolicy/${own}
+      from:
+        spec:
+          matchConstraints:
+            <<: *constraints
+            matchPolicy: Equivalent
+            resourceRules: [{<<: *rule, operations: [CREATE], apiGroups: [events.k8s.io], resources: [events]}]
+          matchConditions: *dry-runs
+          validations: [{expression: "false", reason: Forbidden}]
+    - &event {create: Event/a, apiVersion: v1, dry: true, with: {involvedObject: {kind: Pod, namespace: "${ns}"}}}
+    - *bind
+    - {<<: *event, wait: true, status: 403, cites: "08d70d9376"}
+
 - id: documented/validating-policies/accessible-fields
   then: A validation can read the identifying fields of an object without a schema, as well as its labels and its spec.
   steps:
@@ -526,7 +543,7 @@
           each: [[200, {}], [403, {verb: put}], [403, {path: "/${own}"}]]
           cites: "123c68a4dd 8948236b5e 0bd645a456"
         - {create: ConfigMap/account, each: [[200, {name: b}], [403, {}]]}
-        - {create: ConfigMap/selectors, each: [[200, {verb: create}], [403, {verb: list}]], cites: "893ffba598"}
+        - {create: ConfigMap/selectors, each: [[200, {verb: create}], [403, {verb: list}]]}
 
 - id: documented/validating-policies/service-account-check-needs-a-group
   then: A check for a service account compiles only if it names a group before the resource.

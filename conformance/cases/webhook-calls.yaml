@@ -229,6 +229,46 @@
         - {<<: *thing, steps: [{expect: *skipped}]}
     - {expect: "hook.reviews.all(r, r.request.object.apiVersion.endsWith('/v1'))"}
 
+- id: documented/webhook-calls/equivalent-groups
+  then: An equivalent rule for the Events of one API group also gets those of the other group.
+  needs: [nodes]
+  steps:
+    - *warn
+    - each: *kinds
+      steps:
+        - create: ${item}WebhookConfiguration/${own}
+          from: {webhooks: [{<<: *hook, matchPolicy: Equivalent, rules: [{<<: *rule, apiGroups: [events.k8s.io], resources: [events]}]}]}
+        - &event
+          request: POST ${api}/events?dryRun=All
+          body: {metadata: {name: a}, involvedObject: {kind: Pod, namespace: "${ns}"}}
+          wait: true
+          expect: *called
+          cites: "da53dce152 6548313028 d06e68ae39"
+        - *remove
+        - {<<: *event, expect: *skipped}
+
+- id: documented/webhook-calls/default-selectors
+  then: A webhook without selectors is called in any namespace, for objects with labels and without.
+  needs: [nodes]
+  steps:
+    - *warn
+    - {create: CustomResourceDefinition}
+    - {create: "Namespace/${own}", with: {metadata.labels.a: b}}
+    - each: *kinds
+      let: {kind: "${item}"}
+      steps:
+        - {create: "${item}WebhookConfiguration/${own}", from: {webhooks: [{<<: *hook, rules: [*things]}]},
+           with: {webhooks.0.namespaceSelector: null}}
+        - &anywhere
+          each: [["${ns}", {}], ["${ns}", {a: b}], ["${own}", {}], ["${own}", {a: b}]]
+          request: POST ${things}/v1/namespaces/${item[0]}/things?dryRun=All
+          body: {apiVersion: "${own}.example.com/v1", kind: Thing, metadata: {name: a, labels: "${item[1]}"}}
+          wait: true
+          expect: *called
+          cites: "dde90d9959 c36b0716fc 54bfcc4b58 9cc2fe799d"
+        - {delete: "${kind}WebhookConfiguration/${own}"}
+        - {<<: *anywhere, expect: *skipped}
+
 - id: documented/webhook-calls/conditions-see-the-converted-object
   then: The match conditions of an equivalent rule see the object in the version of the rule.
   needs: [nodes]

@@ -30,7 +30,9 @@
         - cites: "d517ae84b2"
           steps:
             - {with: {metadata.name: "${own}.example.com"}, status: 200}
-            - {each: [_a, A, ":a", "-"], with: {metadata.name: "${own}${item}"}, invalid: metadata.name}
+            - each: [_a, A, ":a", "-", "${lists.range(127).map(i, '.a').join()}"]
+              with: {metadata.name: "${own}${item}"}
+              invalid: metadata.name
 
 - id: documented/webhook-configurations/defaults
   then: A webhook fails closed, matches equivalent versions and all labels, and uses port 443 and ten seconds, unless it says otherwise.
@@ -83,7 +85,10 @@
     - <<: *either
       with: {webhooks.0.matchConditions: [{name: a, expression: "true"}]}
       steps:
-        - {each: [MyName, my.name, 123-abc, a_b, example.com/MyName], with: {webhooks.0.matchConditions.0.name: "${item}"}}
+        - each: [MyName, my.name, 123-abc, a_b, example.com/MyName]
+          with: {webhooks.0.matchConditions.0.name: "${item}"}
+          status: 200
+          cites: "57be3fae6f"
         - invalid: webhooks[0].matchConditions[0]
           steps:
             - {each: [-a, a., a b, A_/a, a/b/c], with: {webhooks.0.matchConditions.0.name: "${item}"}, cites: "57be3fae6f"}

@@ -56,6 +56,32 @@
     - *good
     - {create: ConfigMap/late, dry: true, status: 500, cites: "9a8aacf83b 0ba9adbbe8 70a19c4544 e7065402da"}
 
+- id: documented/webhook-effects/validating-failures
+  then: An error of a validating webhook is ignored or fails the request, as its policy says. A timeout is counted as a failed call.
+  needs: [nodes, fast-time]
+  steps:
+    - webhook: hook
+      answer: "{'allowed': true, 'httpStatus': request.name == 'broken' ? 503 : 200, 'delay': request.name == 'late' ? '5s' : '0s'}"
+    - create: ValidatingWebhookConfiguration/${own}
+      from:
+        webhooks:
+          - {<<: *hook, failurePolicy: Ignore, objectSelector: {matchLabels: {row: ignore}}}
+          - {<<: *hook, name: b.example.com, failurePolicy: Fail, objectSelector: {matchLabels: {row: fail}}}
+          - {<<: *hook, name: "${own}.example.com", failurePolicy: Fail, timeoutSeconds: 2, objectSelector: {matchLabels: {row: late}}}
+    - dry: true
+      steps:
+        - {create: ConfigMap/broken, with: {metadata.labels.row: ignore}, wait: true, expect: "size(hook.reviews) > 0", cites: "ae9e2cd92d"}
+        - {create: ConfigMap/good, with: {metadata.labels.row: fail}, wait: true}
+        - {create: ConfigMap/broken, with: {metadata.labels.row: fail}, wait: true, status: 500, cites: "ae9e2cd92d"}
+        - {create: ConfigMap/late, with: {metadata.labels.row: late}, wait: true, status: 500}
+    - request: GET /metrics
+      accept: text/plain
+      wait: true
+      expect: >
+        self.text.findAll('apiserver_admission_webhook_rejection_count.*').exists(line,
+          line.contains('name="${own}.example.com"') && line.contains('error_type="calling_webhook_error"'))
+      cites: "e337b894a1"
+
 - id: documented/webhook-effects/errors-are-counted
   then: The metric of rejections tells a failed call from a patch that the server could not apply, and names the webhook.
   needs: [nodes, fast-time]

@@ -95,7 +95,9 @@
       cites: "47b9c9adf9 e01d735c80 b3cc1f3272"
       steps:
         - {each: [a, 0-a.b], create: "${what}/${item}", status: 200}
-        - {each: [A, a_b, -a, a., "a:b"], create: "${what}/${item}", invalid: metadata.name}
+        - each: [A, a_b, -a, a., "a:b", "${lists.range(127).map(i, 'a').join('.')}a"]
+          create: ${what}/${item}
+          invalid: metadata.name
 - id: documented/workload-manifests/selectors-and-labels
   then: A template needs the labels that the selector asks for, and a Deployment takes neither its selector nor its labels from there.
   steps:
