@@ -116,11 +116,11 @@
 - id: auth/certificates/old-requests-are-deleted
   level: must
   source: [UP:CSR-11, "https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/"]
-  given: an issued and a pending CertificateSigningRequest
+  given: an issued, a denied, a failed and a pending CertificateSigningRequest
   when: two hours have passed
-  then: the issued request has been garbage-collected, and the pending one still exists
+  then: only the pending one still exists, and a request whose certificate expires is garbage-collected sooner
   needs: [fast-time]
-  runs_on: [sim]  # it waits for two hours
+  runs_on: [sim]  # it waits for three hours
 
 - id: auth/trust-bundles/cluster-publishes-its-root
   level: must

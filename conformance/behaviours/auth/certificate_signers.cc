@@ -1,12 +1,14 @@
 // The signers that every cluster has: what they sign, for how long, and what becomes of requests.
 #include <algorithm>
 #include <optional>
+#include <set>
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/auth/certificates.h"
 #include "conformance/behaviours/auth/grants.h"
 #include "fixtures/backends/cluster/await.h"
 #include "fixtures/backends/cluster/remote_cluster.h"
+#include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
@@ -85,6 +87,17 @@ wire::Credential CredentialOf(Context& t, const Wanted& wanted) {
   return {.certificate_pem = CertificateIn(AwaitCertificate(t, request.name)), .key_pem = request.key_pem};
 }
 
+// The holder of a certificate for `names` is that user, in exactly its organizations and system:authenticated.
+void ExpectIdentity(Context& t, const wire::RequestedNames& names) {
+  const Value info = AwaitLogin(t, CredentialOf(t, {.names = names, .seconds = 600}))["status"]["userInfo"];
+  t.ExpectEq(info["username"], names.common_name, "the user");
+  std::set<std::string> expected(names.organizations.begin(), names.organizations.end());
+  expected.insert("system:authenticated");
+  std::set<std::string> groups;
+  for (const Value& group : info["groups"].items()) groups.insert(group.str());
+  t.Expect(groups == expected, "the groups are those of the certificate, not " + api::ToJson(info["groups"]));
+}
+
 }  // namespace
 
 BEHAVIOUR("auth/certificates/approved-request-gives-a-login") {
@@ -102,12 +115,26 @@ BEHAVIOUR("auth/certificates/approved-request-gives-a-login") {
   const bool in_group =
       std::ranges::any_of(info["groups"].items(), [](const Value& group) { return group.AsString() == "readers"; });
   t.Expect(in_group, "the user is in the group that the certificate names");
+  t.Cite("7b5218e3a4 8f3daca18a 9782ba0923");
+  ExpectIdentity(t, {.common_name = "Ada " + user, .organizations = {"Readers", "Cooks", "Poets"}});
+  ExpectIdentity(t, {.common_name = "Ada " + user, .organizations = {"Poets", "Readers", "Cooks"}});
+  t.Cite("5be25a63b7");
+  ExpectIdentity(t, {.common_name = user});
+  t.Cite("cca5afbce3");
+  ExpectIdentity(t, NodeNames(t.UniqueName("node") + "/g42"));
 }
 
 BEHAVIOUR("auth/certificates/login-ends-with-its-certificate") {
-  const wire::Credential credential = CredentialOf(t, {.names = {.common_name = NewUser(t)}, .seconds = 600});
+  const Requested request = Request(t, {.names = {.common_name = NewUser(t)}, .seconds = 600});
+  Approve(t, request.name);
+  const wire::Credential credential{.certificate_pem = CertificateIn(AwaitCertificate(t, request.name)),
+                                    .key_pem = request.key_pem};
   AwaitLogin(t, credential);
-  t.Sleep(11min);
+  t.MustDelete(kCertificateSigningRequests, request.name);
+  t.Sleep(8min);
+  t.Cite("c907714097");
+  t.InTime([&] { AwaitLogin(t, credential); });
+  t.Sleep(3min);
   const Context::ApiResult late = WhoIs(t, credential);
   t.Expect(!late.ok(), "the certificate is refused after 11 minutes");
 }
@@ -273,12 +300,35 @@ BEHAVIOUR("auth/certificates/old-requests-are-deleted") {
   const std::string pending = Request(t, {}).name;
   Approve(t, issued);
   AwaitCertificate(t, issued);
-  t.Cite("80bfceeeb6 cfcebe7b09");
+  const Requested denied = Request(t, {});
+  t.Must(t.Update(kCertificateSigningRequests, Decided(denied.object, "Denied"), "approval"), "deny a request");
+  const std::string failed = Request(t, {.usages = {"server auth"}}).name;
+  Approve(t, failed);
+  t.EventuallyObject(kCertificateSigningRequests, failed, "it fails",
+                     [](const Value& request) { return HasCondition(request, "Failed", "True"); });
+  const auto expect_decided = [&](bool exists) {
+    const auto is_there = [&](const std::string& name) { return t.Get(kCertificateSigningRequests, name).ok(); };
+    t.Cite("80bfceeeb6 cfcebe7b09");
+    t.ExpectEq(is_there(issued), exists, "the issued request exists");
+    t.Cite("e7c4ce766d");
+    t.ExpectEq(is_there(denied.name), exists, "the denied request exists");
+    t.Cite("8b3c29234c");
+    t.ExpectEq(is_there(failed), exists, "the failed request exists");
+  };
   t.Sleep(50min);
-  t.MustGet(kCertificateSigningRequests, issued);
-  t.EventuallyGone(kCertificateSigningRequests, issued, 75min);
+  expect_decided(/*exists=*/true);
+  // Kubernetes looks for old requests once an hour.
+  t.Sleep(75min);
+  expect_decided(/*exists=*/false);
   t.EndCitation();
   t.MustGet(kCertificateSigningRequests, pending);
+  t.Step("a request whose certificate has expired goes before its hour is over");
+  t.Sleep(25min);
+  const std::string expiring = Request(t, {.seconds = 600}).name;
+  Approve(t, expiring);
+  AwaitCertificate(t, expiring);
+  t.Cite("38a2ed1002");
+  t.EventuallyGone(kCertificateSigningRequests, expiring, 50min);
 }
 
 BEHAVIOUR("auth/trust-bundles/cluster-publishes-its-root") {
