@@ -95,7 +95,8 @@ FieldCauses CheckFamilies(const Value& service) {
   const Value& families = spec["ipFamilies"];
   const std::string path = "spec.ipFamilies";
   for (size_t i = 1; i < families.size(); ++i) {
-    if (families[i] == families[i - 1]) causes.push_back(api::DuplicateCause(api::IndexPath(path, i), families[i]));
+    const bool repeats = families[i] == families[0] || families[i] == families[i - 1];
+    if (repeats) causes.push_back(api::DuplicateCause(api::IndexPath(path, i), families[i]));
   }
   if (!causes.empty()) return causes;  // the policy is only compared with valid lists
   if (policy == Value("SingleStack") && (families.size() > 1 || spec["clusterIPs"].size() > 1)) {
