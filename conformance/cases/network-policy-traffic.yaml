@@ -124,8 +124,8 @@
     - otherwise: the network plugin does not apply an ipBlock to the addresses of pods
       steps: [*to-db, *from-db]
     - {update: NetworkPolicy/a, with: {spec.ingress.0.from.0.ipBlock.except: ["${single}"], spec.egress.0.to.0.ipBlock.cidr: "${single}"}}
-    - {<<: *to-db, each: [client], has: *fails, cites: "903691723a d72bf84501"}
-    - {<<: *to-db, each: [other], cites: "903691723a d72bf84501"}
+    - {<<: *to-db, each: [client], has: *fails, cites: "903691723a d72bf84501 c19a0643a5"}
+    - {<<: *to-db, each: [other], cites: "903691723a d72bf84501 c19a0643a5"}
     - {<<: *from-db, each: [other], has: *fails, cites: "903691723a 6fcdc5309b"}
     - {<<: *from-db, each: [client], cites: "903691723a 6fcdc5309b"}
     - {<<: *sent, has: *fails, cites: "6fcdc5309b"}
@@ -137,7 +137,7 @@
     - each: [[8081, 9000, 1], [8080, 9000, 0], [8000, 8079, 1], [8000, 8080, 0]]
       steps:
         - {update: NetworkPolicy/a, with: {spec.egress.0.ports.0: {port: "${item[0]}", endPort: "${item[1]}"}}}
-        - {exec: Pod/db, run: [get, "${at.client}"], wait: 60s, has: {exitCode: "${item[2]}"}, cites: "0382584a6e"}
+        - {exec: Pod/db, run: [get, "${at.client}"], wait: 60s, has: {exitCode: "${item[2]}"}, cites: "0382584a6e 17c523d979"}
 
 - id: documented/network-policy-traffic/new-pods
   then: A new pod is isolated from its first connection on, and its init, sidecar and regular containers then get the same permissions.

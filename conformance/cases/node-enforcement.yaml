@@ -274,7 +274,7 @@
 
 - id: documented/node-enforcement/eviction-answers-created
   then: An allowed eviction is answered with 201.
-  contradicts: "4ece64eefa"
+  contradicts: "4ece64eefa 2ad9e48f3b"
   correction: The API server answers an allowed eviction with 201 Created, and deletes the pod.
   steps:
     - {create: Pod/a, with: {spec.schedulerName: nobody}}

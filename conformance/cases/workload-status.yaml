@@ -16,7 +16,7 @@
           patch: Pod/${pods.items[0].metadata.name}/status
           body: {status: {phase: Running, conditions: [{type: Ready, status: "True", lastTransitionTime: "${now}"}]}}
         - {get: "${what}/a", wait: true, save: seen, has: {status.readyReplicas: 1}}
-        - {expect: "seen.status.availableReplicas == 1 && !has(seen.spec.minReadySeconds)", cites: "72ed2bfea0 96867e89ae"}
+        - {expect: "seen.status.availableReplicas == 1 && !has(seen.spec.minReadySeconds)", cites: "72ed2bfea0 96867e89ae 868e29051c b4512ee624"}
         - {update: "${what}/a", with: {spec.minReadySeconds: 500}}
         - each: [{ago: 600s, available: 1}, {ago: 200s, available: null}]
           steps:
@@ -32,7 +32,7 @@
               wait: true
               stays: 1s
               has: {status: {readyReplicas: 1, availableReplicas: "${item.available}"}}
-              cites: "3402dfdeac 371fc8e62a 890e7dc886 37194ab82b d55589c6bb"
+              cites: "3402dfdeac 371fc8e62a 890e7dc886 37194ab82b d55589c6bb b10350335e"
 - id: documented/workload-status/daemon-min-ready-seconds
   then: A node counts as unavailable until its daemon pod has been ready for minReadySeconds, which is zero by default.
   needs: [nodes]

@@ -8,9 +8,9 @@ namespace {
 constexpr Rule kServiceFields{
     "The fields of a Service and of its status have their documented syntax and defaults.",
     "reference/kubernetes-api/service-resources/service-v1/",
-    "8ac67acb1c 507ed2d3b8 a41364dc5c a28f6ac22f a1bd4fc8c4 bf267dcbd3 d9c4a925a8 f43fcca286 "
-    "022b62364f 2f219595a7 f939e40af3 fa9ee8d445 08ebc19f47 240cf3c5e4 761d04e2b5 ce1ba091ca fbc83460ce "
-    "912ea29baf 0c9ae11ba8 92dbf611ca f6c16f462b 43563963a7 6adf85df9e 001433b96f d389ee88f8"};
+    "8ac67acb1c 507ed2d3b8 a41364dc5c a1bd4fc8c4 bf267dcbd3 d9c4a925a8 f43fcca286 022b62364f 2f219595a7 "
+    "f939e40af3 08ebc19f47 240cf3c5e4 ce1ba091ca fbc83460ce 912ea29baf 0c9ae11ba8 43563963a7 6adf85df9e "
+    "001433b96f"};
 constexpr char kServiceTable[] = R"(
 object:
   spec: {type: LoadBalancer, loadBalancerClass: kubeproof.test/none, allocateLoadBalancerNodePorts: false,
@@ -123,7 +123,7 @@ fields:
 
 constexpr Rule kEndpointsFields{"The fields of an Endpoints object have their documented syntax and defaults.",
                                 "reference/kubernetes-api/service-resources/endpoints-v1/",
-                                "aa9d63f256 37ffe334c5 1d39f5fdbf 58da4e7fc0 88540c79ad 042e787e3a"};
+                                "aa9d63f256 37ffe334c5 58da4e7fc0 88540c79ad 042e787e3a"};
 constexpr char kEndpointsTable[] = R"(
 object:
   subsets:

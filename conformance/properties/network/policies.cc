@@ -18,7 +18,7 @@ constexpr Rule kReachable{
     "e97a9a326f ca27b04938 3f78fa870a 4ad48487ab ab9f0c8389 d59030d538 6864363d9b 30113d2bc4 5f67d3a408 6f4c1887b0 "
     "dcd5f5e846 05c1893434 e0b649d40b b40b0d25c9 4bc5f8df1a e27f20f4c4 be95fce3ec 5dee59fd29 69377741c1 fd6a65d3ec "
     "75d61d0312 5d97422e73 42a1292fda 63ff6a7497 fbd3cd8cee cd2cc0025c 38e88647a7 a21bf08812 ebe7784d25 6322a757d0 "
-    "327d526b5c 17c523d979 474b81231c 669d2b1539 48b6bea95c"};
+    "327d526b5c 474b81231c 669d2b1539 48b6bea95c"};
 constexpr Rule kPolicyTypes{"policyTypes defaults to Ingress, and also to Egress if the policy has egress rules.",
                             "concepts/services-networking/network-policies/#networkpolicy-resource", "788b3e06d8"};
 constexpr int kLowPort = 8080;  // the servers listen on this port and on the next one

@@ -25,8 +25,8 @@ constexpr Rule kStoredService{
     "needs, keeps them in updates, and loses the fields that its type does not need.",
     kServiceSpec,
     "466cf4e3c8 baf831b81e 9b0890f1c8 5f839e6c39 ccadc19b3f 7ff76f8643 ad3a884f9c 1e3e058869 84fc617ced eb64296709 "
-    "fab1f04444 6ab637609a babc51af5f d94ed88f24 fd430fb08d 16e23775c6 ffb6d15953 4c93354a4d 096987b0fa a7d142e919 "
-    "a435e87975 cfdaa94bd2 1da433c065 6eb7cec6c2 006e7cd46b ae1849b46f 205f7ce0ca 8b1307333c 9fbef39da5"};
+    "fab1f04444 6ab637609a babc51af5f fd430fb08d 16e23775c6 ffb6d15953 4c93354a4d 096987b0fa a7d142e919 a435e87975 "
+    "cfdaa94bd2 1da433c065 6eb7cec6c2 006e7cd46b ae1849b46f 205f7ce0ca 8b1307333c 9fbef39da5"};
 constexpr Rule kAllocation{"An address or a node port can be requested if, and only if, no Service uses it.",
                            kServiceSpec, "768aa7f325 00b0836026 bee8faa00f 3fd11eb5e7 a127faa5a2"};
 

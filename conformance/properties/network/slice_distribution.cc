@@ -13,7 +13,7 @@ constexpr Rule kProportionalHints{
     "With the topology mode Auto, each zone gets endpoints in proportion to the CPUs of its ready worker nodes. There "
     "are no hints if such a node has no zone, or if there are too few endpoints for a balance.",
     "concepts/services-networking/topology-aware-routing/#safeguards",
-    "8a141ea672 bbac0535b5 295b25759b 24b304bbb8 3ef8071d14 7e7a268e48 d0db51f236 9eb0e034f5"};
+    "8a141ea672 bbac0535b5 24b304bbb8 3ef8071d14 7e7a268e48 d0db51f236 9eb0e034f5"};
 constexpr Rule kFullSlices{"An EndpointSlice has at most 100 endpoints, and each selected pod is in one of them.",
                            "concepts/services-networking/endpoint-slices/#endpointslice-resource", "7160bbd563"};
 constexpr char kIgnoredRole[] = "node-role.kubernetes.io/master";

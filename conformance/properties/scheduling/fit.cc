@@ -17,8 +17,7 @@ constexpr Rule kTooLarge{
     "Pod-level requests replace those of containers, and a limit stands for a missing request. During a resize, the "
     "highest of the desired, allocated and actual requests counts.",
     "concepts/workloads/pods/sidecar-containers/#resource-sharing-within-containers",
-    "76c924fdf5 15419fba35 290366f3e8 269ed99519 a4b92a72ec 95bc5d9a8c f3ef0f750c a03da7d006 90a38c940a 498256b08f "
-    "4545e8c7e5 ffb5f53237 5141b5f9ff"};
+    "269ed99519 a4b92a72ec 95bc5d9a8c f3ef0f750c 90a38c940a 498256b08f 4545e8c7e5 ffb5f53237 5141b5f9ff"};
 constexpr Rule kFits{
     "A pod is bound if its requests fit beside those of the node's pods that have not finished.",
     "concepts/configuration/manage-resources-containers/#how-pods-with-resource-requests-are-scheduled",

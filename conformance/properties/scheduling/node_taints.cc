@@ -14,11 +14,11 @@ constexpr Rule kEvicted{
     "A pod is evicted if it does not tolerate a NoExecute taint of its node, or when its tolerationSeconds have "
     "passed. "
     "It gets the condition DisruptionTarget with the reason DeletionByTaintManager.",
-    kPage, "3d820efb26 aca59313a1 1109ee02aa 9c772c3a49"};
+    kPage, "3d820efb26 1109ee02aa 9c772c3a49"};
 constexpr Rule kStays{
     "A pod stays while it tolerates all NoExecute taints, and if a taint is removed in time. Other effects evict no "
     "pod.",
-    kPage, "9ff6d2fe04 c7e92670bb 0eb900716b 45c5cb613a 02cd918ac6 73f51d4332 1845665613"};
+    kPage, "9ff6d2fe04 0eb900716b 45c5cb613a 1845665613"};
 constexpr Rule kByCondition{
     "A node has a NoSchedule taint for each active pressure, for an unavailable network, and while it is "
     "unschedulable.",

@@ -16,8 +16,8 @@ constexpr Rule kNear{
     "nodes that all terms allow, unless required anti-affinity forbids it.",
     kReference,
     "cddb5bc37d 9b74a26244 d20ae0032c 7803709173 de1efe0b51 fcec365ffa d2536d577a 034be4a519 34143b1a08 2b85fe9de5 "
-    "8f24fb84fc 367e095c82 7b8523f6ac a17eae9b5c 26009c33df e430e1e298 a564186260 494c97cdef 28209b187b 3f17218fa8 "
-    "55159fb540 7ef7d5fdd5 620d8f6215 1d3a46db7d f2dd35f444 91860732b6"};
+    "8f24fb84fc 367e095c82 7b8523f6ac 26009c33df e430e1e298 494c97cdef 28209b187b 3f17218fa8 55159fb540 7ef7d5fdd5 "
+    "620d8f6215 1d3a46db7d f2dd35f444 91860732b6"};
 constexpr Rule kFirst{
     "A pod that matches its own affinity terms can go to any node with their topology keys, if no other pod in the "
     "cluster matches.",

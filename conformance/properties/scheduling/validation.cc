@@ -11,13 +11,13 @@ constexpr Rule kCreation{
     "Tolerations, taints, affinity, spread constraints, ports, resources, scheduling gates and PriorityClasses are "
     "accepted exactly if they keep the rules of the API reference, at any place in the object.",
     "reference/kubernetes-api/workload-resources/pod-v1/#scheduling",
-    "5af3c52c3c b4fbad0695 a5e4551144 48e2acb722 0d8cdd458b ab9ac7c2e9 28f51943db 952dfa1e29 d795ee2b31 b5080cd839 "
-    "a6f2660ea3 23d88aded3 1878387115 5ff0828470 c6c7289998 0609091b9d 8e891f2b1a 7aa435984b 956645ae0b"};
+    "5af3c52c3c a5e4551144 48e2acb722 0d8cdd458b ab9ac7c2e9 952dfa1e29 d795ee2b31 b5080cd839 a6f2660ea3 23d88aded3 "
+    "1878387115 5ff0828470 c6c7289998 0609091b9d 8e891f2b1a 956645ae0b"};
 constexpr Rule kUpdate{
     "An update can add tolerations and remove scheduling gates. Only while a pod has gates can it also narrow the "
     "nodeSelector and the required node affinity, and change the preferred node affinity.",
     "concepts/scheduling-eviction/pod-scheduling-readiness/#mutable-pod-scheduling-directives",
-    "c4cc115cd6 77af9eda28 0de09fc8b9 1c7fb0af04 c5d791e6cb 93c113e680 2307ec64f7 7f1a319c18 40c62e68af"};
+    "c4cc115cd6 77af9eda28 0de09fc8b9 1c7fb0af04 c5d791e6cb 93c113e680 2307ec64f7 7f1a319c18"};
 
 // Puts the part where the place has the string "?".
 Value Placed(const Value& place, const Value& part) {

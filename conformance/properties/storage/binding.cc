@@ -42,7 +42,7 @@ constexpr Rule kMarks{"Annotations show that a binding is complete, and which of
 constexpr Rule kProtected{"A new volume or claim has the finalizer that protects it while it is in use.",
                           "reference/access-authn-authz/admission-controllers/#storageobjectinuseprotection"};
 constexpr Rule kTransition{"A volume records the time of each change of its phase.",
-                           "concepts/storage/persistent-volumes/#phase-transition-timestamp", "d174bf7499"};
+                           "concepts/storage/persistent-volumes/#phase-transition-timestamp"};
 constexpr Rule kLost{"A bound claim whose volume no longer exists has the phase Lost.",
                      "reference/kubernetes-api/config-and-storage-resources/persistent-volume-claim-v1/", "2047929bae"};
 

@@ -17,7 +17,7 @@ using client::kPods;
 constexpr Rule kPlacement{
     "A pod is scheduled if, and only if, one of its nodes can reach its bound volumes, and can get an available or a "
     "provisioned volume for each of its other claims. A ReadWriteOncePod claim serves only one pod.",
-    "concepts/storage/storage-classes/#volume-binding-mode", "3475b90251 6ef61bf536 311edb428a 4d348c19ca"};
+    "concepts/storage/storage-classes/#volume-binding-mode", "3475b90251 6ef61bf536 311edb428a"};
 constexpr Rule kDelay{"A claim is bound or provisioned at once, unless its class waits for the first consumer.",
                       "concepts/storage/storage-classes/#volume-binding-mode", "7bdee12aae f8a53ff348 58fdbb60a5"};
 constexpr Rule kProvisioning{

@@ -7,7 +7,7 @@ namespace {
 
 constexpr Rule kVolumeFields{"The fields of a PersistentVolume have their documented values and defaults.",
                              "reference/kubernetes-api/config-and-storage-resources/persistent-volume-v1/",
-                             "9dfb73ebc0 4cae35b5e4 b1386a67e8 7d49936f27 cc289abba8 fb367e1c59 a0e74b49c2 64bda79562"};
+                             "4cae35b5e4 b1386a67e8 cc289abba8 fb367e1c59 a0e74b49c2 64bda79562"};
 constexpr char kVolumeTable[] = R"(
 object:
   spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], storageClassName: kubeproof-no-claims,
@@ -35,8 +35,8 @@ fields:
 constexpr Rule kClaimFields{
     "The fields of a claim have their documented values and defaults. Its two data sources are equal and immutable.",
     "reference/kubernetes-api/config-and-storage-resources/persistent-volume-claim-v1/",
-    "70ad6bd423 44095a8b83 1351a69124 37ccf42764 3432c30697 db61051f5b 8b1346305f 1daa01b751 4c7a990e25 def5347b53 "
-    "a580476f0a f126e2fabc"};
+    "44095a8b83 1351a69124 37ccf42764 3432c30697 db61051f5b 8b1346305f 1daa01b751 4c7a990e25 def5347b53 a580476f0a "
+    "f126e2fabc"};
 constexpr char kClaimTable[] = R"(
 object:
   spec: {resources: {requests: {storage: 1Gi}}, accessModes: [ReadWriteOnce], storageClassName: kubeproof-no-volumes}

@@ -38,7 +38,7 @@ constexpr Rule kDeploymentStatus{
     "complete.",
     "concepts/workloads/controllers/deployment/#deployment-status",
     "c3d1034d27 13079af2e2 811bd80a8f 820fd4c038 4a38c0241f 990bea2260 728e6e52bc e18c663b0a 1eb78f7ef9 613b19af92 "
-    "57be5802cb be111e3b73 c5dbeb2ef1 8ab458dd7e 01a84c474c"};
+    "57be5802cb be111e3b73 c5dbeb2ef1 8ab458dd7e"};
 constexpr std::string_view kChangeCause = "kubernetes.io/change-cause";
 
 Value DrawStrategy(Draw& draw) {

@@ -10,13 +10,12 @@ constexpr Rule kCoverage{
     "A budget counts the pods of its namespace that its selector matches now. An empty selector matches all, and an "
     "absent one none. A custom controller's scale is that of its subresource.",
     "tasks/run-application/configure-pdb/#arbitrary-controllers-and-selectors",
-    "d80b512cb2 2d4ecaa559 e9541a9209 9f1baa5c19 bffd3891f8 f1d25e7238 931bc2234a"};
+    "d80b512cb2 e9541a9209 9f1baa5c19 f1d25e7238 931bc2234a"};
 constexpr Rule kAnswer{"An eviction is refused exactly if the present budget of the pod forbids it.",
-                       "concepts/scheduling-eviction/api-eviction/#how-api-initiated-eviction-works",
-                       "156a714a5c 2ad9e48f3b 3d1572fffd"};
+                       "concepts/scheduling-eviction/api-eviction/#how-api-initiated-eviction-works", "156a714a5c"};
 constexpr Rule kLikeDeletion{"An eviction is a deletion with the options that it has, and honours the grace period.",
                              "concepts/scheduling-eviction/api-eviction/#how-api-initiated-eviction-works",
-                             "1ff40521c4 36b64cb930 ef19c71821 652e8b330a"};
+                             "1ff40521c4 652e8b330a"};
 constexpr Rule kUnknownScale{
     "A budget that cannot find out the scale that it needs allows no disruption.",
     "reference/kubernetes-api/policy-resources/pod-disruption-budget-v1/#PodDisruptionBudgetStatus", "cb7bfe437b"};

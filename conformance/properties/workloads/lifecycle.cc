@@ -13,11 +13,10 @@ constexpr Rule kPopulation{
     "A workload has the desired number of pods, which are copies of its template. It adopts matching pods and releases "
     "the others. Only a Deployment and a StatefulSet replace pods because the template has changed.",
     "concepts/workloads/controllers/replicaset/#how-a-replicaset-works",
-    "ff1e0041dc 0a7277f9ca b76d03c55b 54976a27ba d98bcd5d2c 231ead8c86 aeef08647f fbe5bcb86c c809016450 792cbafd9e "
-    "5a62c1220e 4d18f05bb7 a4c40f96d8 eff4cfb879 de99cc6193 4a8f30c04c b33e43cc80 1ad7597f85 ff7e04b41f 4f9d09b4be "
-    "e6ca858ac2 efa563808d"};
+    "ff1e0041dc 0a7277f9ca 54976a27ba d98bcd5d2c 231ead8c86 aeef08647f fbe5bcb86c 792cbafd9e 5a62c1220e 4d18f05bb7 "
+    "a4c40f96d8 eff4cfb879 4a8f30c04c b33e43cc80 1ad7597f85 ff7e04b41f 4f9d09b4be e6ca858ac2 efa563808d"};
 constexpr Rule kBystanders{"A workload leaves alone the pods of other controllers, other labels and other namespaces.",
-                           "concepts/workloads/controllers/replicaset/#pod-selector", "10b3ac9e6a"};
+                           "concepts/workloads/controllers/replicaset/#pod-selector"};
 constexpr Rule kScale{"The subresource scale shows and sets the number of replicas, and shows the selector.",
                       "concepts/workloads/controllers/deployment/#scaling-a-deployment", "d8c3626f21 69ec382fb4"};
 constexpr Rule kCascade{"The pods of a deleted workload are deleted, or stay without an owner if it orphans them.",
@@ -30,7 +29,7 @@ constexpr Rule kCollision{"A workload whose revision's name is taken counts a co
 constexpr Rule kOtherManager{
     "The built-in controller skips a Job that has another manager.",
     "concepts/workloads/controllers/job/#delegation-of-managing-a-job-object-to-external-controller",
-    "85822d4977 954802054f 76381fdb5e"};
+    "85822d4977 954802054f"};
 
 // The first three can be changed in a Job that has not started. Admission may add to lists, so there are none.
 Value TemplateChange(int64_t number, const std::string& word) {

@@ -20,7 +20,7 @@ constexpr Rule kScaleDown{
 constexpr Rule kReplicaStatus{
     "The status counts the pods of the ReplicaSet.",
     "reference/kubernetes-api/workload-resources/replica-set-v1/#ReplicaSetStatus",
-    "5a59527675 e6a40b44d1 c6fb224951 56a9cf7791 5d6ecf3d1b 70d4dc7f1a f6298c4f96 be4a4605aa b3e0f526fe 92e05b8c57"};
+    "e6a40b44d1 c6fb224951 56a9cf7791 5d6ecf3d1b 70d4dc7f1a f6298c4f96 be4a4605aa b3e0f526fe"};
 constexpr std::string_view kCost = "controller.kubernetes.io/pod-deletion-cost";
 
 Value DrawBarePod(Draw& draw) {

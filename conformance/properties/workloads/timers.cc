@@ -23,10 +23,9 @@ constexpr Rule kProgressDeadline{
     "A rollout is reported as failed after progressDeadlineSeconds without progress, unless it is paused or complete. "
     "It can still complete.",
     "concepts/workloads/controllers/deployment/#failed-deployment",
-    "fef9bf896c 06716e9d4c b4bb67f5df ded5793425 835aeecdf6 ad60a3efff e9cad241a3"};
+    "fef9bf896c 06716e9d4c b4bb67f5df ded5793425 835aeecdf6 ad60a3efff"};
 constexpr Rule kMinReady{"A pod becomes available when it has been ready for the present minReadySeconds.",
-                         "concepts/workloads/controllers/deployment/#min-ready-seconds",
-                         "b10350335e 64413b21f6 1b926428b1"};
+                         "concepts/workloads/controllers/deployment/#min-ready-seconds"};
 constexpr Rule kLeftDisruption{
     "A disruption that did not happen counts against the budget at first, and its traces are removed after some time.",
     "reference/kubernetes-api/policy-resources/pod-disruption-budget-v1/#PodDisruptionBudgetStatus",

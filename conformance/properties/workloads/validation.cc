@@ -14,11 +14,11 @@ constexpr Rule kWorkloadDefaults{
     "A workload keeps the values that it was given, and gets the documented defaults for the others.",
     "reference/kubernetes-api/workload-resources/",
     "3d20cee264 d3c6d4ad19 0ef77d4ee8 8419b31328 085eacd684 6f6faad2a7 0f80f9d60c 3736e15f24 aeaf338b3a d328db4f96 "
-    "ec06ceba69 019b5e70a7 89f918f6ee 868e29051c 0f212877bf bc470be4a4 d3e61ef5d1 c047516417 47390deb65 c81111122d "
-    "3061fbffc9 e284a7fe6f f3d52abc5c 873c150d99 9017861324 d9b20e82e5 4164fc50ec 8a7dda0e2b 53f6877828 b4512ee624 "
-    "9b38f7e3ae 3624ab7818 fabee5a529 facff7a0ad 94b99fb52c 555d34d7ea f5eb95d5d7 0d1b9e4851"};
+    "ec06ceba69 019b5e70a7 89f918f6ee 0f212877bf bc470be4a4 d3e61ef5d1 c047516417 47390deb65 c81111122d e284a7fe6f "
+    "f3d52abc5c 873c150d99 9017861324 d9b20e82e5 4164fc50ec 8a7dda0e2b 53f6877828 9b38f7e3ae 3624ab7818 fabee5a529 "
+    "facff7a0ad 555d34d7ea f5eb95d5d7 0d1b9e4851"};
 constexpr Rule kSeparateParts{"The status is written only through its subresource, and a new spec is a new generation.",
-                              "concepts/overview/working-with-objects/#object-spec-and-status", "645aaf224e"};
+                              "concepts/overview/working-with-objects/#object-spec-and-status"};
 
 Value DrawSpecTrial(Draw& draw) {
   std::vector<Value> subjects;
