@@ -174,9 +174,8 @@ BEHAVIOUR("api/webhook/rules-match-by-every-field") {
   }
   Configure(t, WebhookKind::kValidating, hooks);
   t.Cite(
-      "0c95ffa889 0eef2b303f 161787a2d1 1de946c03f 2027d63771 337cb17c68 35c769d185 3b8dd313dc 519d99f17a 5e00db2798 "
-      "7090191ee6 833d91f1d9 ab4b57e008 b3a32f8d1e bcc7912e83 d904dc10b4 e61881832a eb1c1fef03 ee696e3985 f1dca0d652 "
-      "fae6af3667 fb21a80bc6");
+      "0eef2b303f 161787a2d1 1de946c03f 2027d63771 337cb17c68 35c769d185 3b8dd313dc 519d99f17a 5e00db2798 7090191ee6 "
+      "ab4b57e008 d904dc10b4 eb1c1fef03 f1dca0d652 fae6af3667");
   CheckRuleCases(t, kRuleCases);
 }
 
@@ -276,11 +275,11 @@ BEHAVIOUR("api/webhook/a-denial-is-never-ignored") {
            CheckedHook(allowing, "after")});
   for (const WebhookKind kind : {WebhookKind::kValidating, WebhookKind::kMutating}) {
     const std::string name = Configure(t, kind, hooks);
-    t.Cite("8bcf943729 a6896418dc e9f1c9e80e");
+    t.Cite("8bcf943729 e9f1c9e80e");
     t.ExpectEq(AwaitDenied(t, "{}", "", "without explanation"), 400, "the default code");
-    t.Cite("a6896418dc");
+    t.EndCitation();
     t.ExpectEq(AwaitDenied(t, "{status: '{code: 200, reason: Why}'}", "Why", "request: "), 400, "the code for 200");
-    t.Cite("3f77da99e2 a6896418dc");
+    t.Cite("3f77da99e2");
     t.ExpectEq(AwaitDenied(t, "{status: '{code: 402, reason: Why, message: pay}'}", "pay", "request: "), 402,
                "the code");
     t.EndCitation();
@@ -334,7 +333,7 @@ BEHAVIOUR("api/policy/messages-fall-back-in-order") {
   )"));
   t.Cite("5c1b814048 c5183556ef f6406bbe68");
   AwaitDenied(t, "{a: x, text: computed}", "computed", "request: ");
-  t.Cite("257bdb8669 c9f78f9328");
+  t.Cite("257bdb8669");
   for (const char* data : {"{a: x}", "{a: x, text: ' '}", R"({a: x, text: "two\nlines"})", "{a: x, b: x}"}) {
     t.ExpectEq(AwaitDenied(t, data, "static", "request: "), 422, "the default code");
   }

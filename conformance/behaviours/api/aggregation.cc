@@ -370,7 +370,6 @@ BEHAVIOUR("api/aggregation/priorities-give-the-order") {
   });
   t.ExpectEq(names[0], "apiregistration.k8s.io", "the first group");
   t.Expect(PlaceOf(t, names, "apps") < PlaceOf(t, names, "batch"), "built-in groups have an order, too");
-  t.Cite("9c2c9e85df");
   t.Expect(PlaceOf(t, names, high) < PlaceOf(t, names, same), "equal groups go by their names");
   t.Cite("421c274f9a 6208ad5242 c7aada1d38 d5c89a3e69");
   t.Expect(PlaceOf(t, names, same) < PlaceOf(t, names, low), "the higher is in front");

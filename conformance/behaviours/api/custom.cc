@@ -206,12 +206,12 @@ BEHAVIOUR("api/custom/versions-show-the-same-objects") {
   const OwnKind kind = things::Define(t, Arr({Version("v1", false), Version("v2", true)}));
   const client::Resource newer{kind.resource.group, "v2", "things", true};
   t.MustCreate(kind.resource, kind.Object("a", "{size: 2}"));
-  t.Cite("00f6f018fa 131fc7c085 1f01650806 39f0723051 be164a2d18 e9df020a40 f01874b691");
+  t.Cite("00f6f018fa 131fc7c085 1f01650806 39f0723051 be164a2d18");
   const Value first = t.MustGet(kind.resource, "a");
   const Value second = t.MustGet(newer, "a");
   t.ExpectEq(first["apiVersion"], kind.resource.GroupVersion(), "apiVersion in the older version");
   t.ExpectEq(second["apiVersion"], newer.GroupVersion(), "apiVersion in the newer one");
-  t.Cite("be164a2d18 e9df020a40 f01874b691");
+  t.Cite("be164a2d18");
   t.ExpectEq(first["spec"], second["spec"], "spec");
   t.EndCitation();
   t.ExpectEq(t.MustGet(kCustomResourceDefinitions, kind.definition)["status"]["storedVersions"], Arr({"v2"}),

@@ -58,12 +58,11 @@ BEHAVIOUR("api/list/is-of-its-kind-and-namespace") {
   t.Expect(ParseInt(ListVersion(list)).value_or(0) > 0, "the list has a resourceVersion");
   t.Cite("4b4300eea9 822ee3c5e8 eaced53544");
   for (const Value& item : ItemsOf(list)) t.ExpectEq(item.At({"metadata", "namespace"}), t.ns(), "namespace");
-  t.Cite("9c97bc9fe5");
+  t.EndCitation();
   Value everywhere = t.Must(t.ListAt({kConfigMaps, "", "", ""}, {.label_selector = kMine}), "list all namespaces");
   bool seen = false;
   for (const Value& item : ItemsOf(everywhere)) seen |= item.At({"metadata", "namespace"}).AsString() == t.ns();
   t.Expect(seen, "the list of all namespaces shows this one's object");
-  t.EndCitation();
   t.Expect(t.Must(t.List(kLeases), "list of nothing")["items"].is_array(), "an empty list has items: []");
 }
 
@@ -126,7 +125,7 @@ BEHAVIOUR("api/list/exact-version-shows-the-past") {
 
 BEHAVIOUR("api/list/version-of-the-future-is-504") {
   int64_t now = ParseInt(ListVersion(t.Must(t.List(kConfigMaps), "list"))).value_or(0);
-  t.Cite("36c7231c77 9eccbeb1fd a204649713");
+  t.Cite("36c7231c77 9eccbeb1fd");
   t.Once([&] {
     auto answer = t.List(kConfigMaps, {.resource_version = std::to_string(now + 1'000'000)});
     api::ApiStatus status = t.MustFail(answer, 504, "Timeout", "Too large resource version");

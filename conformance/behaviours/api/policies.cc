@@ -257,7 +257,7 @@ BEHAVIOUR("api/policy/asks-what-users-may-do") {
           .With("roleRef", Obj({{"apiGroup", "rbac.authorization.k8s.io"}, {"kind", "Role"}, {"name", "writer"}}))
           .With("subjects", Arr({subject})));
   Bind(t, PolicySpec(t, rules), kDeny);
-  t.Cite("470ec0db4f 506cf548f6 b94b9030b6");
+  t.Cite("506cf548f6 b94b9030b6");
   t.As({.user = user}, [&] {
     const api::ApiStatus refusal = AwaitRefusalOfPolicy(t, Config("a", "1"));
     t.Expect(refusal.message().find("for-those-who-may-delete-secrets") != std::string::npos, refusal.message());

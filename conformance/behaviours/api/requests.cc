@@ -74,7 +74,7 @@ BEHAVIOUR("api/request/managers-have-short-names") {
 BEHAVIOUR("api/request/version-of-the-future-is-504") {
   const Value made = t.MustCreate(kConfigMaps, ConfigMap("a"));
   const std::string path = PathTo(t, kConfigMaps, "a") + "?resourceVersion=";
-  t.Cite("07b990eb29 36c7231c77 7a7f776c43 a204649713");
+  t.Cite("07b990eb29 36c7231c77 7a7f776c43");
   t.ExpectEq(MustSend(t, "GET", path + VersionOf(made), 200).body, made, "an object that is as new as asked");
   t.Once([&] {
     const std::string future = std::to_string(ParseInt(VersionOf(made)).value_or(0) + 1'000'000);

@@ -175,7 +175,6 @@ BEHAVIOUR("api/watch/bookmark-ends-the-initial-events") {
 
 BEHAVIOUR("api/watch/initial-events-need-bookmarks-and-a-match") {
   std::string path = PathTo(t, kConfigMaps) + "?watch=true&timeoutSeconds=1&sendInitialEvents=true";
-  t.Cite("51568da968");
   for (const char* rest : {"", "&allowWatchBookmarks=true"}) {
     api::ApiStatus refused = api::ApiStatus::FromValue(MustSend(t, "GET", path + rest, 422).body);
     t.ExpectEq(refused.reason(), "Invalid", "the reason");

@@ -190,11 +190,11 @@ BEHAVIOUR("api/webhook/configurations-get-defaults-and-are-checked") {
                     Named(t.UniqueName("hook")).With("webhooks", Arr({webhook})), {.dry_run = true});
   };
   const Value filled = t.Must(create(hook), "configure it")["webhooks"][0];
-  t.Cite("49b9c0f03a 7610cc8395 f7e2724f25");
+  t.Cite("f7e2724f25");
   t.ExpectEq(filled["failurePolicy"], "Fail", "failurePolicy");
-  t.Cite("27e55bbaa4 94f0d4ef6c c148996ede");
+  t.Cite("27e55bbaa4 c148996ede");
   t.ExpectEq(filled["matchPolicy"], "Equivalent", "matchPolicy");
-  t.Cite("09d5620e3e da08cd199a");
+  t.Cite("09d5620e3e");
   t.ExpectEq(filled["timeoutSeconds"], 10, "timeoutSeconds");
   t.EndCitation();
   t.ExpectInvalid(create(hook.With("timeoutSeconds", 31)), "webhooks[0].timeoutSeconds");

@@ -256,7 +256,6 @@ BEHAVIOUR("apps/replicaset/template-change-leaves-running-pods") {
   Value before = ActivePods(t, "app=web")[0];
   Value labels = Obj({{"spec", Obj({{"template", Obj({{"metadata", Obj({{"labels", Obj({{"rank", "new"}})}})}})}})}});
   t.MustPatch(kReplicaSets, "web", client::PatchType::kStrategic, labels);
-  t.Cite("8ee72f8330");
   t.Always(
       "the old pod does not change",
       [&] {

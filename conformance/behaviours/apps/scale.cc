@@ -40,9 +40,9 @@ BEHAVIOUR("apps/scale/each-workload-has-one") {
     t.Cite("c3d9c2068c d02de93c1a");
     const Value first = scale();
     t.ExpectEq(first["spec"]["replicas"], 1, "replicas in the scale of a new " + kind);
-    t.Cite("476bd8c529 c3d9c2068c d02de93c1a d3ba21874e");
+    t.Cite("476bd8c529 c3d9c2068c d02de93c1a");
     t.ExpectEq(first["status"]["selector"], "scaled=" + kind, "its selector");
-    t.Cite("246ae7911b a121af76ce c3d9c2068c d02de93c1a d3ba21874e");
+    t.Cite("246ae7911b a121af76ce c3d9c2068c d02de93c1a");
     t.Eventually("an update of the latest scale is taken", [&] {
       return t.Update(resource, scale().With({"spec", "replicas"}, 2), "scale").ok();
     });
@@ -50,11 +50,10 @@ BEHAVIOUR("apps/scale/each-workload-has-one") {
     if (!t.UnderFaults()) {
       t.ExpectError(t.Update(resource, first.With({"spec", "replicas"}, 5), "scale"), 409, "Conflict");
     }
-    t.Cite("246ae7911b 5ac43162f9 a121af76ce c3d9c2068c d02de93c1a d3ba21874e");
     t.Must(t.Patch(resource, "scaled", client::PatchType::kMerge, Obj({{"spec", Obj({{"replicas", 3}})}}), "scale"),
            "patch the scale");
     await_pods(3);
-    t.Cite("246ae7911b a121af76ce d02de93c1a d3ba21874e");
+    t.Cite("246ae7911b a121af76ce d02de93c1a");
     t.ExpectEq(t.MustGet(resource, "scaled")["spec"]["replicas"], 3, "replicas of the " + kind);
     t.EndCitation();
   }

@@ -82,7 +82,7 @@ BEHAVIOUR("auth/rbac/denies-exactly-what-was-not-granted") {
   }
   AwaitMayGet(t, actors[1].user, {client::kPods, t.ns(), "none", ""}, true, "the policy has arrived");
   size_t denials = 0;
-  t.Cite("a210c8f6d2 c9de77fa2b fb3a477950");
+  t.Cite("a210c8f6d2 fb3a477950");
   for (const Actor& actor : actors) {
     t.Step("as " + actor.user);
     t.As({.user = actor.user}, [&] {
