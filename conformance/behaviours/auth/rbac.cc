@@ -293,12 +293,10 @@ BEHAVIOUR("auth/rbac/default-roles-allow-what-they-say") {
   std::string viewer = NewUser(t, "viewer");
   std::string editor = NewUser(t, "editor");
   std::string admin = NewUser(t, "admin");
-  t.Cite("2d2f0fd042");
   for (const auto& [user, role] : {std::pair{viewer, "view"}, std::pair{editor, "edit"}, std::pair{admin, "admin"}}) {
     t.MustCreate(kRoleBindings, Binding("RoleBinding", role, "ClusterRole", role, Arr({UserSubject(user)})));
     AwaitMayGet(t, user, {kConfigMaps, t.ns(), "a", ""}, true, std::string(role) + " may get ConfigMaps");
   }
-  t.EndCitation();
   t.As({.user = viewer}, [&] {
     t.ExpectError(t.List(client::kSecrets), 403, "Forbidden");
     t.ExpectError(t.List(kRoles), 403, "Forbidden");
@@ -314,7 +312,7 @@ BEHAVIOUR("auth/rbac/default-roles-allow-what-they-say") {
     t.ExpectError(t.DeleteAt({client::kNamespaces, "", t.ns(), ""}), 403, "Forbidden");
     t.ExpectError(t.ListAt({client::kNodes, "", "", ""}, {}), 403, "Forbidden");
   });
-  t.Cite("2d2f0fd042 daae6229e9");
+  t.Cite("daae6229e9");
   t.Expect(t.Get(kClusterRoles, "cluster-admin").ok(), "the role cluster-admin exists");
 }
 

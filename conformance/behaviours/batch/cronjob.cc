@@ -67,7 +67,7 @@ BEHAVIOUR("batch/cronjob/names-jobs-by-their-time") {
   const Value cron = t.MustCreate(kCronJobs, Yearly());
   MakeOverdue(t);
   const std::string due = LastTime(t);
-  t.Cite("6184875b72 6c03b0976d ac5bcadccf");
+  t.Cite("6184875b72");
   const Value job = t.EventuallyObject(kJobs, NameAt(due), "it is there", [](const Value&) { return true; });
   t.Cite("c1489f99ee");
   t.ExpectEq(ControllerOf(job)["uid"], UidOf(cron), "its controller");

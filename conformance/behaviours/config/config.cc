@@ -133,7 +133,7 @@ BEHAVIOUR("config/secret/types-have-keys-they-must-have") {
     Value good;
   };
   const std::string docker = Base64Encode(R"({"auths":{}})");
-  t.Cite("609069b951 8fd511757c a7aace500c ceda8092f6 f08d731ed5 f4429340df");
+  t.Cite("609069b951 ceda8092f6 f08d731ed5 f4429340df");
   for (const Row& row : std::initializer_list<Row>{
            {"kubernetes.io/tls", "data[tls.key]", Obj({{"tls.crt", "MQ=="}, {"tls.key", "Mg=="}})},
            {"kubernetes.io/ssh-auth", "data[ssh-privatekey]", Obj({{"ssh-privatekey", "MQ=="}})},
@@ -146,10 +146,10 @@ BEHAVIOUR("config/secret/types-have-keys-they-must-have") {
     ExpectCause(t, status, row.missing, "FieldValueRequired");
     t.MustCreate(kSecrets, Secret(name, row.good, row.type));
   }
-  t.Cite("8fd511757c f4429340df");
+  t.Cite("f4429340df");
   Value no_json = Obj({{".dockerconfigjson", Base64Encode("{")}});
   t.ExpectError(t.Create(kSecrets, Secret("bad", no_json, "kubernetes.io/dockerconfigjson")), 422, "Invalid");
-  t.Cite("8fd511757c 9cde49739f");
+  t.Cite("9cde49739f");
   t.ExpectError(t.Create(kSecrets, Secret("token", Value(), "kubernetes.io/service-account-token")), 422, "Invalid");
 }
 

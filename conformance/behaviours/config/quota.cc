@@ -40,7 +40,7 @@ BEHAVIOUR("config/quota/refuses-what-does-not-fit") {
   LimitUse(t, "few", Obj({{"services", "1"}}));
   t.MustCreate(kServices, HeadlessService("a"));
   AwaitUse(t, "few", Obj({{"services", "1"}}));
-  t.Cite("4e86b843ef 5ec86a2f9b b745a2b318");
+  t.Cite("4e86b843ef b745a2b318");
   t.ExpectError(t.Create(kServices, HeadlessService("b")), 403, "Forbidden",
                 "services \"b\" is forbidden: exceeded quota: few, requested: services=1, used: services=1, "
                 "limited: services=1");

@@ -27,9 +27,7 @@ BEHAVIOUR("config/secret/values-stay-where-they-are") {
   const Value reference = Obj({{"name", "s"}, {"key", "none"}});
   const Value variable = Obj({{"name", "A"}, {"valueFrom", Obj({{"secretKeyRef", reference}})}});
   const Value container = Container("c").With("env", Arr({variable}));
-  t.Cite("81950638db");
   AwaitEvent(t, t.MustCreate(kPods, PodOf("p", {container})), "Failed", "couldn't find key none");
-  t.EndCitation();
   for (const Value& event : t.MustList(kEvents))
     t.Expect(!is_in(event), "no event has the value: " + api::ToJson(event));
 }

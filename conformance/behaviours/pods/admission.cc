@@ -147,7 +147,7 @@ BEHAVIOUR("pods/admission/tolerates-lost-nodes-for-five-minutes") {
                    {"tolerationSeconds", 7}});
   Value pod = t.MustCreate(kPods, IdlePod("p"));
   std::string setting;
-  t.Cite("497716652b c5338b9cc8 f03b4818bf");
+  t.Cite("12caf81571 497716652b c5338b9cc8 f03b4818bf");
   for (std::string_view key : {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}) {
     Value toleration = TolerationFor(pod, key);
     t.ExpectEq(toleration["effect"], "NoExecute", "effect of the toleration of " + std::string(key));

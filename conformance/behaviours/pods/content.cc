@@ -52,7 +52,7 @@ BEHAVIOUR("pods/security/what-must-not-be-root-waits") {
   const auto waits = [](const Value& pod) {
     return StatusOf(pod, "c")["state"]["waiting"]["reason"].AsString() == "CreateContainerConfigError";
   };
-  t.Cite("2c8042b38a 73bae916aa e5b1f94357");
+  t.Cite("73bae916aa e5b1f94357");
   t.EventuallyObject(kPods, "p", "it waits with CreateContainerConfigError", waits);
   t.ExpectEq(RestartsOf(t.MustGet(kPods, "p"), "c"), int64_t{0}, "restarts of a container that never ran");
 }
@@ -108,7 +108,7 @@ BEHAVIOUR("pods/environment/waits-for-what-it-refers-to") {
 BEHAVIOUR("pods/environment/optional-references-may-be-absent") {
   const Value reference = Obj({{"name", "none"}, {"key", "K"}, {"optional", true}});
   const Value variables = Arr({VariableFrom("K", "secretKeyRef", reference), Variable("A", "$(K)")});
-  t.Cite("56d3457e3e 942b430282");
+  t.Cite("942b430282");
   ExpectTold(t, Teller({"env", "A"}, Obj({{"env", variables}})), "$(K)\n");
 }
 
@@ -141,7 +141,7 @@ BEHAVIOUR("pods/volumes/show-config-maps") {
 
 BEHAVIOUR("pods/volumes/show-secrets-decoded") {
   t.MustCreate(kSecrets, Named("login").With("data", Obj({{"password", "b3BlbiBzZXNhbWU="}})));
-  t.Cite("4146e4bfdf 5ae9590106 78ac7795f3 8164f4694a ca36474b78 dd154dbd0f e2e12d2bf9");
+  t.Cite("4146e4bfdf 5ae9590106 8164f4694a ca36474b78 dd154dbd0f e2e12d2bf9");
   ExpectTold(t,
              Teller({"cat", "/login/password"}, MountedAt("/login"), Volume("secret", Obj({{"secretName", "login"}}))),
              "open sesame\n");

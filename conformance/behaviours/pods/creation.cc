@@ -29,7 +29,7 @@ BEHAVIOUR("pods/status/comes-step-by-step") {
   t.Cite("9dc21e9e8b");
   Step last = Step::kStored;
   t.Expect(StepOf(watch->events().front().object) == Step::kStored, "first, the pod is stored without a node");
-  t.Cite("3d1f62d47e 9dc21e9e8b a0eb82680b");
+  t.Cite("9dc21e9e8b");
   for (const WatchRecord& record : watch->events()) {
     const Step step = StepOf(record.object);
     t.Expect(step >= last, "no step is taken back");

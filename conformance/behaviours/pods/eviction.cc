@@ -106,7 +106,6 @@ BEHAVIOUR("pods/budget/pods-without-controller-need-a-number") {
   t.KeepContainersAlive();
   for (const char* name : {"a", "b"}) StartReady(t, name);
   MakeBudget(t, "share", Obj({{"maxUnavailable", 1}}));
-  t.Cite("36aedb2201 e60be5da8a");
   AwaitBudget(t, "share", 2, 0);
   t.MustDelete(kPodDisruptionBudgets, "share");
   MakeBudget(t, "number", Obj({{"minAvailable", 1}}));

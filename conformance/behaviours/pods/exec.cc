@@ -40,7 +40,7 @@ BEHAVIOUR("pods/ephemeral/runs-once-beside-the-others") {
   const auto state = [](const Value& pod) { return pod["status"]["ephemeralContainerStatuses"][0]; };
   t.EventuallyObject(kPods, "p", "the exit code of the new container is reported",
                      [&](const Value& pod) { return state(pod)["state"]["terminated"]["exitCode"].AsInt() == 3; });
-  t.Cite("e6bb7d02a9");
+  t.EndCitation();
   t.Always(
       "it is not restarted, and the pod runs",
       [&] {
@@ -48,7 +48,6 @@ BEHAVIOUR("pods/ephemeral/runs-once-beside-the-others") {
         return state(pod)["restartCount"].AsInt() == 0 && HasPhase(pod, "Running") && IsReady(pod);
       },
       2s);
-  t.EndCitation();
   t.Step("add another one");
   const Value more = Obj({{"spec", Obj({{"ephemeralContainers", Arr({Container("again", {"exit", "4"})})}})}});
   t.Must(t.Patch(kPods, "p", client::PatchType::kStrategic, more, "ephemeralcontainers"), "add a container");

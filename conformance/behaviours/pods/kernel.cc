@@ -57,9 +57,9 @@ BEHAVIOUR("pods/kernel/host-name-can-be-the-full-one") {
   t.ExpectEq(FoundBy(t, named), "p", "the host name");
   t.Cite("9443005bb3");
   const Value full = named.With({"metadata", "name"}, "q").With({"spec", "setHostnameAsFQDN"}, true);
-  t.Cite("9443005bb3 cdc1bb5ba8");
+  t.Cite("9443005bb3");
   const std::string name = FoundBy(t, full);
-  t.Cite("19a61b8f57 9443005bb3 cdc1bb5ba8 d8ee55eb34 db79d85d79");
+  t.Cite("19a61b8f57 9443005bb3");
   t.Expect(name.starts_with("q.nest." + t.ns() + ".svc."), "the host name is the full one, not " + name);
 }
 

@@ -392,9 +392,9 @@ BEHAVIOUR("pods/start/waits-for-the-post-start-hook") {
     pod = t.EventuallyObject(kPods, "p", "the container runs",
                              [](const Value& p) { return StatusOf(p, "c")["state"].Has("running"); });
   });
-  t.Cite("50bd3b6229 b672dac86b d7b2dc2022");
+  t.Cite("50bd3b6229 b672dac86b");
   const bool is_ready = InjectedSidecars().names.empty() ? IsReady(pod) : StatusOf(pod, "c")["ready"].AsBool();
-  t.Cite("50bd3b6229 8d9ea37b2f b672dac86b d7b2dc2022");
+  t.Cite("50bd3b6229 8d9ea37b2f b672dac86b");
   t.Expect(is_ready, "it is ready as soon as it is reported as running");
   if (!IsReady(pod)) pod = AwaitReadyPod(t, "p");
   const int64_t waited = SecondsBetween(StatusOf(pod, "c")["state"]["running"]["startedAt"],
@@ -454,11 +454,11 @@ BEHAVIOUR("pods/image/never-pulled") {
   t.KeepContainersAlive();
   Value container = Container("c").With("image", UnusedImage("kubeproof-absent")).With("imagePullPolicy", "Never");
   t.MustCreate(kPods, PodOf("p", {container}));
-  t.Cite("2496afd076 5e1aacef9c 5fb74bc2a7 95b6a76878");
+  t.Cite("2496afd076 5e1aacef9c 95b6a76878");
   Value pod = t.EventuallyObject(kPods, "p", "it waits with ErrImageNeverPull", [](const Value& p) {
     return StatusOf(p, "c")["state"]["waiting"]["reason"].AsString() == "ErrImageNeverPull";
   });
-  t.Cite("5e1aacef9c 5fb74bc2a7");
+  t.Cite("5e1aacef9c");
   t.ExpectEq(pod.At({"status", "phase"}), "Pending", "phase");
 }
 

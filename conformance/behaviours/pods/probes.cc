@@ -129,7 +129,7 @@ BEHAVIOUR("pods/probes/startup-holds-the-others-back") {
   t.MustCreate(kPods, pod);
   t.EventuallyObject(kPods, "p", "the container runs",
                      [](const Value& p) { return StatusOf(p, "c")["state"].Has("running"); });
-  t.Cite("00a2f92fc0 58d110a628 5ca1902a26");
+  t.Cite("00a2f92fc0 5ca1902a26");
   t.Always(
       "not started, not ready, not restarted",
       [&] {

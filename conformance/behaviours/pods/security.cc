@@ -31,13 +31,13 @@ BEHAVIOUR("pods/security/chooses-user-and-group") {
   const Value none = Value::EmptyObject();
   const Value first = Obj({{"runAsUser", 1001}, {"runAsGroup", 2002}});
   const Value second = Obj({{"runAsUser", 65534}, {"runAsGroup", 3003}});
-  t.Cite("007ae0209a 099e59b430 2c8042b38a 54395916ee 643c82ac34 94f4a7586c a2884f3ffe ed7cf8b63a");
+  t.Cite("007ae0209a 099e59b430 54395916ee 643c82ac34 94f4a7586c a2884f3ffe ed7cf8b63a");
   t.ExpectEq(StatusLine(t, first, none, "Uid"), "1001", "the user that the pod says");
-  t.Cite("2c8042b38a 3c8d977733 4d22e55f5f 54395916ee 94f4a7586c a2884f3ffe b1cccbb163 ed7cf8b63a");
+  t.Cite("3c8d977733 4d22e55f5f 54395916ee 94f4a7586c a2884f3ffe b1cccbb163 ed7cf8b63a");
   t.ExpectEq(StatusLine(t, first, none, "Gid"), "2002", "the group that the pod says");
-  t.Cite("370bfd2697 7eedd373da 82ed1b2e17 94f4a7586c 9fb331b31e afd557086d b06be1a87d cd1c3382dc d74ffffd3d");
+  t.Cite("82ed1b2e17 94f4a7586c 9fb331b31e afd557086d cd1c3382dc d74ffffd3d");
   t.ExpectEq(StatusLine(t, first, second, "Uid"), "65534", "the user that the container says");
-  t.Cite("370bfd2697 3bf070a5ea 78b28d1f2e 7eedd373da 94f4a7586c b06be1a87d b418a2e704 cd1c3382dc de47887e67");
+  t.Cite("3bf070a5ea 78b28d1f2e 94f4a7586c b418a2e704 cd1c3382dc de47887e67");
   t.ExpectEq(StatusLine(t, first, second, "Gid"), "3003", "the group that the container says");
 }
 

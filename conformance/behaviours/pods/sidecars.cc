@@ -47,7 +47,7 @@ BEHAVIOUR("pods/sidecar/must-be-ready-too") {
   t.KeepContainersAlive();
   const Value probe = Obj({{"exec", Obj({{"command", Arr({"false"})}})}, {"periodSeconds", 1}});
   t.MustCreate(kPods, WithSidecars(PodOf("p", {Container("app")}), {Sidecar("side").With("readinessProbe", probe)}));
-  t.Cite("a3c382249c a3c4ee55c8");
+  t.Cite("a3c382249c");
   t.EventuallyObject(kPods, "p", "the other container is ready",
                      [](const Value& pod) { return StatusOf(pod, "app")["ready"].AsBool(); });
   t.Cite("a3c382249c");
