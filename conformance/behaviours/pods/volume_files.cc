@@ -94,9 +94,9 @@ BEHAVIOUR("pods/files/have-the-asked-modes") {
     }
   }
   t.Cite(
-      "03e893a157 1808825525 2096dd22f2 2a4a0e5d45 40fe689460 45c79c085f 47d9ffadbd 4e552a35db 549318badb 5a82508587 "
-      "698ce28608 6a7b49c75f 71a8592726 74dcdaca2e 8c529c4227 af2ead647b b0f9affb15 c448edf280 c881948eb7 dd606e3f26 "
-      "ea2c89fb60 f0122dd59f fb67bea32d ff67eda249 ffb226bb32");
+      "03e893a157 1808825525 2096dd22f2 40fe689460 45c79c085f 47d9ffadbd 4e552a35db 549318badb 6a7b49c75f 71a8592726 "
+      "74dcdaca2e 8c529c4227 af2ead647b b0f9affb15 c881948eb7 dd606e3f26 ea2c89fb60 f0122dd59f fb67bea32d ff67eda249 "
+      "ffb226bb32");
   const std::string seen = Seen(t, Onlooker(volumes, command));
   for (const std::string& file : expected) {
     const size_t at = seen.find(file);
@@ -165,7 +165,7 @@ BEHAVIOUR("pods/files/come-from-many-objects-at-once") {
   for (const std::string& name : names) {
     t.MustCreate(kPods, WithPolicy(PodOf(name, {container}), "Never").With({"spec", "volumes"}, all));
   }
-  t.Cite("00bd3040ff 7b23f43308 b3d8dee6d6");
+  t.Cite("7b23f43308 b3d8dee6d6");
   for (const std::string& name : names) {
     const Value ended = AwaitPhase(t, name, "Succeeded");
     t.ExpectEq(StatusOf(ended, "c")["state"]["terminated"]["message"], "m0\nm49\n", "two of its files");

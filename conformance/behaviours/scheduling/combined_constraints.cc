@@ -212,7 +212,7 @@ BEHAVIOUR("scheduling/fit/adds-overhead-and-earlier-sidecars") {
   const Value init = Container("init").With({"resources", "requests", "cpu"}, "3");
   const Value pod = PodFor("resident", node).With({"spec", "runtimeClassName"}, runtime);
   t.Eventually("the RuntimeClass can be used", [&] { return t.Create(kPods, pod, {.dry_run = true}).ok(); });
-  t.Cite("51275d9123 585dc5a779 8e9b8c52fb e0e139a78d eb10f17bed ffb584e348");
+  t.Cite("585dc5a779 8e9b8c52fb e0e139a78d eb10f17bed ffb584e348");
   ExpectNoFit(t, pod.With({"spec", "initContainers"}, Arr({sidecar, init})), "Insufficient cpu");
   Schedule(t, pod.With({"spec", "initContainers"}, Arr({init, init.With("name", "second"), sidecar})));
   ExpectNoFit(t, WithRequest(PodFor("", node), "cpu", "1m"), "Insufficient cpu");
@@ -376,7 +376,7 @@ BEHAVIOUR("scheduling/score/weights-of-preferences-add-up") {
       const Value pod = PodForLabel("", "test", t.ns()).With({"spec", "affinity", kind, kPreferredTerms}, terms);
       t.Cite(
           "018b8ccdb3 3111830637 3163856d05 37fe24c9f6 545b91ab4f 89b1327f22 c51489a2ba c7d1a9da04 e52f4fee0b "
-          "eaee53fc55 f3e803ef51 f80b7684de fa4a8b8a6f 885f7f663d");
+          "eaee53fc55 f3e803ef51 f80b7684de fa4a8b8a6f 885f7f663d 428dbafa2d");
       t.ExpectEq(ExpectFit(t, pod), (weight < 59) == (kind == "podAntiAffinity") ? second : first,
                  std::string(kind) + " with the weights 59 and " + std::to_string(weight));
       t.EndCitation();

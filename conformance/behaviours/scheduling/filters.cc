@@ -30,7 +30,7 @@ Value WithExpression(const Value& pod, const Value& expression) {
 BEHAVIOUR("scheduling/assign/picks-up-pods-without-node") {
   t.Cite("9f1f04152d");
   Value pod = t.MustCreate(kPods, Pod("p"));
-  t.Cite("316c0e8662 362c3b80e6 428dbafa2d 7a9cbd1484 9f1f04152d a6e4ed65ba c8676c63f1 cf90ae0cf7 ed9161b172");
+  t.Cite("316c0e8662 362c3b80e6 428dbafa2d 7a9cbd1484 9f1f04152d c8676c63f1 cf90ae0cf7 ed9161b172");
   std::string node = AwaitBound(t, "p");
   t.Expect(t.Get(kNodes, node).ok(), "the node exists: " + node);
   t.Expect(HasCondition(t.MustGet(kPods, "p"), "PodScheduled", "True"), "PodScheduled is True");

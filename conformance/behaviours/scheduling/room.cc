@@ -26,7 +26,6 @@ Value WithHostPort(const Value& container) {
 
 BEHAVIOUR("scheduling/fit/counts-init-containers-and-sidecars") {
   const Value sidecar = Asking("i", "500m").With("restartPolicy", "Always");
-  t.Cite("51275d9123");
   for (const auto& [name, init, container] :
        {std::tuple("init", Asking("i", "900m"), Asking("c", "100m")), {"sidecar", sidecar, Asking("c", "400m")}}) {
     t.Step(std::string(name) + ": a pod that needs 900m in all, on a node with 1");

@@ -39,7 +39,7 @@ BEHAVIOUR("scheduling/volumes/no-more-than-the-node-allows") {
   t.MustCreate(client::kCSINodes, Named(node).With("spec", Obj({{"drivers", Arr({driver})}})));
   const auto same = [](const Value& volume) { return volume; };
   t.MustCreate(kPods, Using(PodFor("a", node), BoundClaim(t, "first", same)));
-  t.Cite("3f3e621385 6453cc5942 c6d18b296b");
+  t.Cite("3f3e621385 6453cc5942");
   AwaitBound(t, "a");
   t.MustCreate(kPods, Using(PodFor("b", node), BoundClaim(t, "second", same)));
   AwaitUnschedulable(t, "b", "1 node(s) exceed max volume count");
@@ -124,7 +124,7 @@ BEHAVIOUR("scheduling/volumes/limits-apply-to-each-driver") {
     const auto of_driver = [&](const Value& volume) { return volume.With({"spec", "csi", "driver"}, driver); };
     t.MustCreate(kPods, Using(PodFor(pod, node), BoundClaim(t, pod, of_driver)));
   };
-  t.Cite("812d5ff9f3 c6d18b296b");
+  t.Cite("812d5ff9f3");
   create("a", "one.kubeproof.test");
   AwaitBound(t, "a");
   create("b", "two.kubeproof.test");

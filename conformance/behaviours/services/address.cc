@@ -62,9 +62,7 @@ BEHAVIOUR("services/defaults/of-a-service") {
   t.EndCitation();
   t.ExpectEq(spec["internalTrafficPolicy"], "Cluster", "internalTrafficPolicy");
   t.ExpectEq(spec["ipFamilyPolicy"], "SingleStack", "ipFamilyPolicy");
-  t.Cite("32a51bf766");
   t.ExpectEq(spec["ipFamilies"].size(), size_t{1}, "number of ipFamilies");
-  t.EndCitation();
   t.ExpectEq(spec["ports"][0]["protocol"], "TCP", "protocol of the port");
   t.ExpectEq(spec["ports"][0]["targetPort"], 81, "targetPort of the port");
   t.Expect(spec["externalTrafficPolicy"].is_null(), "externalTrafficPolicy is for other types");

@@ -84,7 +84,7 @@ BEHAVIOUR("services/dns/names-ports") {
   Resolver dns(t);
   t.MustCreate(kServices, Service("s", Web()).With({"spec", "ports"}, ports));
   const std::string name = dns.NameOf("s");
-  t.Cite("62d064478b c2318bc917");
+  t.Cite("62d064478b");
   AwaitAnswer(t, dns, "_http._tcp." + name, "SRV", {"0 100 80 " + name});
   AwaitAnswer(t, dns, "_admin._tcp." + name, "SRV", {"0 100 81 " + name});
 }

@@ -258,7 +258,6 @@ BEHAVIOUR("services/policies/hold-from-the-first-connection") {
   const auto end_of = [](const Value& now) { return StatusOf(now, "first")["state"]["terminated"]; };
   const Value asked = t.EventuallyObject(kPods, "new", "its init container has asked",
                                          [&](const Value& now) { return !end_of(now).is_null(); });
-  t.Cite("038c5ccf09");
   t.Expect(!end_of(asked)["message"].str().starts_with("200"), "a new pod's first connection does not get through");
 }
 

@@ -62,7 +62,7 @@ BEHAVIOUR("validation/pods/ephemeral-containers") {
                  {{"one beside a container", Adding(R"("name": "e", "image": "b", "targetContainerName": "c")")},
                   {"one with a volume",
                    Adding(R"("name": "e", "image": "b", "volumeMounts": [{"name": "v", "mountPath": "/a"}])")}});
-  t.Cite("03e6a86c2b 1e1b892c46 2996190087 52117022b8 700e291ac1 da8fdabe44 e69f1af1cd f1b0979673");
+  t.Cite("03e6a86c2b 1e1b892c46 52117022b8 700e291ac1 da8fdabe44 e69f1af1cd f1b0979673");
   ExpectRefused(
       t, pod,
       {{"no name", Adding(R"("image": "b")"), first + ".name", kRequired},

@@ -27,7 +27,7 @@ BEHAVIOUR("validation/pods/mounts") {
                                                    {"name": "v", "mountPath": "b:c", "subPathExpr": "$(A)b"})")},
                   {"mounts of the node", Mounting(R"({"name": "v", "mountPath": "/a",
                                                       "mountPropagation": "HostToContainer"})")}});
-  t.Cite("0eb06e73ec 3a1b9d7d8d 8d418d4a9e a9b1c21c62 baa2f082c0 dcf2b78ec6");
+  t.Cite("0eb06e73ec 3a1b9d7d8d 8d418d4a9e a9b1c21c62 dcf2b78ec6");
   ExpectRefused(
       t, kPods,
       {{"a volume that is not there", Mounting(R"({"name": "x", "mountPath": "/a"})"), mounts + "[0].name", kNotFound},

@@ -57,7 +57,7 @@ BEHAVIOUR("validation/pods/resize-policies") {
   t.Cite("0d525975df");
   ExpectAccepted(t, kPods, {{"two", Resizing(R"({"resourceName": "cpu", "restartPolicy": "NotRequired"},
                                                 {"resourceName": "memory", "restartPolicy": "RestartContainer"})")}});
-  t.Cite("0d525975df 2b206f7295");
+  t.Cite("0d525975df");
   ExpectRefused(
       t, kPods,
       {{"two of one resource", Resizing(R"({"resourceName": "cpu", "restartPolicy": "NotRequired"},

@@ -92,8 +92,8 @@ BEHAVIOUR("validation/pods/operating-system") {
       {{"Linux with a user", PodWith(R"({"os": {"name": "linux"}, "securityContext": {"runAsUser": 1}})")},
        {"Windows with a user", Windows(R"(, "securityContext": {"windowsOptions": {"runAsUserName": "A\\b"}})")}});
   t.Cite(
-      "092c4f203d 1bd06e5958 1fb639e6d6 29ca640d00 4cd9683a7b 5c4c352c3b 9cb71e5f13 adc80de6d1 bb15f86589 c9f996584a "
-      "cefc369320 ef7ba5c28a");
+      "092c4f203d 1bd06e5958 1fb639e6d6 4cd9683a7b 5c4c352c3b 9cb71e5f13 adc80de6d1 bb15f86589 c9f996584a cefc369320 "
+      "ef7ba5c28a");
   ExpectRefused(
       t, kPods,
       {{"no name", PodWith(R"({"os": {}})"), "spec.os.name", kRequired},

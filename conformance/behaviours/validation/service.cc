@@ -19,14 +19,12 @@ Value WithPort(std::string_view fields) { return ServiceWith(In(R"({"ports": [{%
 
 BEHAVIOUR("validation/services/ports") {
   const std::string first = "spec.ports[0]";
-  t.Cite("7bf6274616");
   ExpectAccepted(t, kServices,
                  {{"a target by name", WithPort(R"("port": 80, "targetPort": "http")")},
                   {"an appProtocol", WithPort(R"("port": 80, "appProtocol": "kubernetes.io/h2c")")},
                   {"one number for two protocols",
                    WithPort(R"("name": "a", "port": 53}, {"name": "b", "port": 53, "protocol": "UDP")")},
                   {"none of a headless one", ServiceWith(R"({"clusterIP": "None", "ports": []})")}});
-  t.EndCitation();
   ExpectRefused(
       t, kServices,
       {{"none", ServiceWith(R"({"ports": []})"), "spec.ports", kRequired},
@@ -65,7 +63,6 @@ BEHAVIOUR("validation/services/external-names") {
   ExpectAccepted(t, kServices,
                  {{"a domain", named(R"("externalName": "db.example.com")")},
                   {"one with a dot at its end", named(R"("externalName": "db.example.com.")")}});
-  t.Cite("32a51bf766");
   ExpectRefused(t, kServices,
                 {{"none", named(R"("externalName": "")"), "spec.externalName", kRequired},
                  {"a URL", named(R"("externalName": "http://example.com")"), "spec.externalName"},

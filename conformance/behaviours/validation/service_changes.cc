@@ -75,7 +75,6 @@ BEHAVIOUR("validation/services/drop-what-their-type-has-no-use-for") {
 BEHAVIOUR("validation/services/headless-without-selector-have-both-families") {
   const Value made = t.MustCreate(kServices, Named("a").With("spec", Json(R"({"clusterIP": "None"})")));
   t.ExpectEq(made["spec"]["ipFamilyPolicy"], "RequireDualStack", "the policy");
-  t.Cite("32a51bf766");
   t.ExpectEq(made["spec"]["ipFamilies"].size(), 2, "the number of families");
   const Value selects =
       t.MustCreate(kServices, Named("b").With("spec", Json(R"({"clusterIP": "None", "selector": {"a": "b"}})")));
