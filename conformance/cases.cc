@@ -1,3 +1,5 @@
+// tidy: allow-file file, because the author of a case names a directory that is read once, before any cluster starts
+// tidy: allow-file environment, because each process of a run must read the same cases
 #include "conformance/cases.h"
 
 #include <algorithm>

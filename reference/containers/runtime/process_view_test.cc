@@ -4,7 +4,7 @@
 #include <sched.h>
 #include <sys/mount.h>
 
-#include <thread>
+#include <thread>  // tidy: allow thread, because a test needs a mount namespace that ends with it
 
 #include "reference/containers/runtime/test_pods.h"
 
@@ -82,7 +82,7 @@ TEST_F(ProcessView, AMountBelowAVolumeIsReadOnlyOnlyIfTheModeIsRecursive) {
   const std::string below = folder_ / "host/below";
   ASSERT_EQ(MakeFolders(below), Status::Ok());
   // The mount namespace belongs to this thread, and the pod that it starts gets a copy.
-  std::thread([&] {
+  std::thread([&] {  // tidy: allow thread, because the other tests must keep their namespace
     ASSERT_EQ(unshare(CLONE_NEWNS), 0);
     ASSERT_EQ(mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr), 0);
     ASSERT_EQ(mount("tmpfs", below.c_str(), "tmpfs", 0, nullptr), 0);
