@@ -95,7 +95,8 @@ TEST_F(ProcessView, AMountBelowAVolumeIsReadOnlyOnlyIfTheModeIsRecursive) {
     config.mounts.push_back(volume);
     EXPECT_EQ(OutputOf(config), "stdout F /plain/below\n");
     EXPECT_EQ(WriteFile(below + "/of-the-node", "x"), Status::Ok()) << "the node's own mount stays writable";
-  }).join();
+  })
+      .join();
 }
 
 TEST_F(ProcessView, TheHostsNameIsInAFile) {
