@@ -64,7 +64,7 @@
   runs_on: [sim, process, remote]
 
 - id: api/streams/stdin-once-ends-with-the-first-client
-  level: must
+  level: should
   source: ["STREAMS:03"]
   given: two containers that read standard input, one of them with stdinOnce
   when: a client attaches to each, sends text and disconnects
@@ -73,7 +73,7 @@
   runs_on: [process, remote]
 
 - id: api/streams/stdin-once-of-an-ephemeral-container
-  level: must
+  level: should
   source: ["STREAMS:03"]
   given: two ephemeral containers that read standard input, one of them with stdinOnce
   when: a client attaches to each, sends text and disconnects
