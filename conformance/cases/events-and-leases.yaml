@@ -94,6 +94,12 @@
       fields: regarding.name=a,reason=FailedScheduling
       wait: true
       expect: size(self.items) > 0
+    - &newer
+      list: Event
+      apiVersion: events.k8s.io/v1
+      fields: regarding.name=a,reason=FailedScheduling
+      expect: self.items.all(e, e.eventTime != null)
+      otherwise: the scheduler uses the older API of Events instead of events.k8s.io
     - let: {event: "${self.items[0]}"}
       steps:
         - {expect: event.reportingController == pod.spec.schedulerName, cites: "aad2690667"}
@@ -157,4 +163,5 @@
   steps:
     - {create: Pod/a, with: {spec.nodeSelector: {example.com/none: "${own}"}}}
     - *decisions
+    - *newer
     - {<<: *decisions, expect: "self.items.all(e, !(e.reportingInstance in ['', e.reportingController]))", cites: "98e769cf48"}

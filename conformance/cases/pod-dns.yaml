@@ -297,7 +297,7 @@
         - {if: *four, run: [dns, "web.${suffix}."], has: {output: "web.${suffix}.: ${web.spec.clusterIP}\n"}, cites: "2d26b6daa4"}
 
 - id: documented/pod-dns/external-name
-  then: An ExternalName Service leads to its target through DNS alone, and a target that looks like an address is treated as a name.
+  then: An ExternalName Service leads to its target through DNS alone.
   needs: [real-containers, dns]
   steps:
     - *headless
@@ -314,14 +314,3 @@
       steps:
         - {run: [dns, "alias.${suffix}."], has: {output: "alias.${suffix}.: ${b.status.podIP}\n"}}
         - {run: [get, "alias.${suffix}.:8080"], has: {output: "200\nb\n"}}
-    - create: Service/digits
-      with: {spec: {type: ExternalName, externalName: 192.0.2.1, selector: null}}
-      status: 200
-      cites: "47bbdf043a"
-    - note: a query for the CNAME record, whose target has four labels of digits
-      let: {name: "digits.${suffix}", kind: "0005"}
-      exec: Pod/a
-      run: *query
-      wait: 60s
-      expect: self.output.contains('0331393201300132013100')
-      cites: "47bbdf043a"

@@ -76,6 +76,8 @@
         - spec.restartPolicy: Never
           spec.containers.c: {args: [stubborn], livenessProbe: *failing}
           spec.containers.1: {name: d, image: test, args: [signals], livenessProbe: *failing}
+          # If no container is to keep running, the kubelet ends the whole pod with the pod's grace period.
+          spec.containers.2: {name: e, image: test, args: [sleep]}
         - spec.containers.c.livenessProbe.terminationGracePeriodSeconds: 9
           spec.containers.d.livenessProbe.terminationGracePeriodSeconds: 9
     - wait: 120s

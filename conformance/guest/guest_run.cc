@@ -1,14 +1,17 @@
 #include "conformance/guest/guest_run.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
+#include "conformance/cases.h"
 #include "conformance/explanation.h"
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/footprint.h"
 #include "conformance/test_image.h"
 #include "fixtures/backends/cluster/waiting.h"
+#include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/conformance_claim.h"
 
@@ -42,6 +45,19 @@ bool NeedsCapability(const Entry& entry, std::string_view capability) {
 bool ServesMetrics(const Entry& entry) {
   const bool is_autoscaling = entry.area() == "autoscaling" || entry.id.starts_with("documented/autoscaler-");
   return is_autoscaling && NeedsCapability(entry, "disruption");
+}
+
+// A kubelet pulls one image at a time. Without a route out, a pull of the missing image lasts until its lookup times
+// out.
+bool PullsMissingImage(const Entry& entry) {
+  static const std::set<std::string_view> kCases = [] {
+    std::set<std::string_view> ids;
+    for (const auto& [id, test] : BuiltinCases().by_id) {
+      if (api::ToJson(test).find("missingImage") != std::string::npos) ids.insert(id);
+    }
+    return ids;
+  }();
+  return RunsPods(entry) && kCases.contains(entry.id);
 }
 
 // Tests of other areas look at what controllers put into a new namespace, or always leave traces in it.
@@ -234,6 +250,7 @@ bool GuestRun::MayStart(const Entry& entry) const {
     if (options_.has_own_cluster(*tests_.at(index))) continue;
     if (RunsAlone(entry) || RunsAlone(*tests_.at(index))) return false;
     if (ServesMetrics(entry) && ServesMetrics(*tests_.at(index))) return false;
+    if (PullsMissingImage(entry) && PullsMissingImage(*tests_.at(index))) return false;
     pod_tests += RunsPods(*tests_.at(index)) ? 1 : 0;
   }
   if (!RunsPods(entry) || pod_tests == 0) return true;
