@@ -6,6 +6,7 @@
 #include <set>
 
 #include "conformance/context.h"
+#include "conformance/guest/conversion_end.h"
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/footprint.h"
 #include "fixtures/backends/cluster/await.h"
@@ -160,6 +161,9 @@ class Sweeper {
   void Release(const std::vector<Thing>& things) {
     for (const Thing& thing : things) {
       ReleaseObject(client::PathOf(thing.ref), thing.object);
+      // The test's conversion webhook is gone, and objects that nobody can read cannot be deleted.
+      if (thing.ref.resource == client::kCustomResourceDefinitions)
+        Send("PATCH", client::PathOf(thing.ref), "application/merge-patch+json", conformance::NoConversionPatch());
       if (thing.ref.resource != client::kNamespaces) continue;
       const auto ns = Get({client::PathOf(thing.ref)})[0];
       if (!ns.ok()) continue;

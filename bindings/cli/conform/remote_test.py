@@ -464,6 +464,26 @@ class Stranger(Conform):
             self.assertEqual(4, process.returncode, out)
             self.assertEqual([], self.api.made_by_tests(), out)
 
+    def test_a_crd_whose_conversion_webhook_is_gone_is_removed(self):
+        mark, definitions = "kubeproof-b2c4d5", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+        group = f"{mark}-a.example.com"
+        versions = [{"name": name, "served": True, "storage": name == "v1",
+                     "schema": {"openAPIV3Schema": {"type": "object"}}} for name in ("v1", "v2")]
+        metadata = {"name": f"things.{group}", "labels": {"kubeproof.test/run": mark}}
+        self.api.call(definitions, {"metadata": metadata, "spec": {
+            "group": group, "scope": "Cluster", "names": {"kind": "Thing", "plural": "things"}, "versions": versions}})
+        self.assertTrue(wait_until(lambda: group in json.dumps(self.api.call("/apis")), 30))
+        self.api.call(f"/apis/{group}/v1/things", {"apiVersion": f"{group}/v1", "kind": "Thing",
+                                                   "metadata": {"name": "old"}})
+        definition = self.api.call(f"{definitions}/things.{group}")
+        definition["spec"]["versions"] = [version | {"storage": not version["storage"]} for version in versions]
+        definition["spec"]["conversion"] = {"strategy": "Webhook", "webhook": {
+            "conversionReviewVersions": ["v1"], "clientConfig": {"service": {"namespace": "default", "name": "gone"}}}}
+        self.api.call(f"{definitions}/things.{group}", definition, "PUT")
+        code, out, error = self.conform("--kubeconfig", self.cluster.kubeconfig, f"--clean-up={mark}")
+        self.assertEqual(0, code, out + error)
+        self.assertNotIn(group, json.dumps(self.api.call(definitions)))
+
     def test_a_killed_run_says_before_how_to_remove_what_it_has_made(self):
         with self.start() as process:
             process.kill()

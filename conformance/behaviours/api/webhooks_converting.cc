@@ -7,6 +7,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/api/webhooks.h"
 #include "conformance/behaviours/exchange.h"
+#include "conformance/guest/conversion_end.h"
 #include "fixtures/backends/cluster/await.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/schema.h"
@@ -54,18 +55,13 @@ WebhookAnswer ConvertedAndLabelled(const Value& question) {
   return Converted(question.With({"request", "objects"}, objects));
 }
 
-// Turns conversion off when a test ends early. Objects that nobody can read would block the deletion of their CRD and
-// of their namespace, and delay the garbage collector of the whole cluster.
+// Turns conversion off when a test ends early.
 class Farewell {
  public:
   Farewell(Context& t, std::string definition) : t_(t), definition_(std::move(definition)) {}
   ~Farewell() {
     if (std::uncaught_exceptions() == 0) return;
-    const Value none = Obj({{"spec", Obj({{"conversion", Obj({{"strategy", "None"}, {"webhook", nullptr}})}})}});
-    (void)fixtures::AwaitResponse(t_.cluster(), 10s, [&](auto done) {
-      t_.cluster().client().Patch({kCustomResourceDefinitions, "", definition_, ""}, client::PatchType::kMerge, none,
-                                  {}, done);
-    });
+    EndConversion(t_.cluster(), definition_);
   }
 
  private:

@@ -4,6 +4,7 @@
 
 #include "conformance/behaviours/pods/run_in.h"
 #include "conformance/cases.h"
+#include "conformance/guest/conversion_end.h"
 #include "conformance/test_image.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
@@ -83,6 +84,11 @@ WebhookAnswer ReviewWith(const Value& question, const Value& answer) {
 
 }  // namespace
 
+Actions::~Actions() {
+  if (webhooks_.empty() && peers_.empty()) return;
+  for (const std::string& name : definitions_) EndConversion(t_.cluster(), name);
+}
+
 Context::ApiResult Actions::Do(const Value& step) {
   const std::string_view verb = VerbOf(step);
   const std::string argument = step[verb].str();
@@ -161,7 +167,10 @@ Context::ApiResult Actions::Create(const Target& target, const Value& step) {
   const Context::ApiResult made = t_.CreateAt({ref.resource, ref.ns, "", ""}, object, OptionsOf(step));
   if (!made.ok() || !is_stored) return made;
   if (!ref.resource.namespaced || !is_own) t_.DeleteAtEnd(client::RefTo(ref.resource, *made));
-  if (ref.resource == client::kCustomResourceDefinitions) LearnKind(*made);
+  if (ref.resource == client::kCustomResourceDefinitions) {
+    definitions_.push_back(NameOf(*made));
+    LearnKind(*made);
+  }
   if (ref.resource == client::kNamespaces) {
     t_.Eventually("the namespace has its default ServiceAccount", [&] {
       return t_.GetAt({client::kServiceAccounts, NameOf(*made), "default", ""}).ok();

@@ -19,6 +19,7 @@ class Actions {
   // `own` begins the name of each object outside the test's namespace.
   Actions(Context& t, Variables& variables, std::string own)
       : t_(t), variables_(variables), own_(std::move(own)), requests_(t, variables) {}
+  ~Actions();
 
   // The step has no expressions left, except in `answer`.
   Context::ApiResult Do(const Value& step);
@@ -42,6 +43,7 @@ class Actions {
   Variables& variables_;
   std::string own_;
   std::map<std::string, client::Resource> custom_kinds_;
+  std::vector<std::string> definitions_;
   std::vector<std::unique_ptr<Watcher>> watchers_;
   std::deque<OwnWebhook> webhooks_;
   std::vector<std::unique_ptr<Peer>> peers_;
