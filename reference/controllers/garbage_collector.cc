@@ -110,11 +110,13 @@ bool WaitsFor(const ClusterView& view, const MetadataView& object, const Metadat
 }
 
 // The server must confirm that the object has no dependents beyond those in the local copies: one that was created a
-// moment ago would lose its owner too early.
+// moment ago would lose its owner too early. So would one whose kind is so new that it has no copy yet.
 std::vector<Guard> NoDependents(const ClusterView& view, const client::Resource& resource, const MetadataView& object,
                                 Dependents which) {
   std::vector<Guard> guards;
+  DefinesOnly kinds;
   for (const client::Resource& other : view.resources()) {
+    kinds.known.insert(other.QualifiedName());
     // A cluster-scoped object cannot have an owner in a namespace.
     if (resource.namespaced && !other.namespaced) continue;
     // Else one broken API would block such deletions in the whole cluster.
@@ -122,6 +124,7 @@ std::vector<Guard> NoDependents(const ClusterView& view, const client::Resource&
     const std::string ns(resource.namespaced ? object.Namespace() : "");
     guards.push_back(HasNoDependents{{other, ns, "", ""}, std::string(object.Uid()), which});
   }
+  guards.emplace_back(std::move(kinds));
   return guards;
 }
 

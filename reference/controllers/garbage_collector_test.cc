@@ -177,6 +177,7 @@ TEST_F(GarbageCollectorTest, LetsNoOwnerGoBeforeTheServerSaysThatNothingNeedsIt)
     const auto asked = [&](const std::string& uid) {
       std::vector<std::string> paths;
       for (const Guard& guard : Look(uid).guards) {
+        if (std::holds_alternative<DefinesOnly>(guard)) continue;
         EXPECT_EQ(std::get<HasNoDependents>(guard).owner, uid);
         EXPECT_EQ(std::get<HasNoDependents>(guard).which, which);
         paths.push_back(client::PathOf(RefOf(guard)));
@@ -189,6 +190,22 @@ TEST_F(GarbageCollectorTest, LetsNoOwnerGoBeforeTheServerSaysThatNothingNeedsIt)
     Put(kNodes, Going(Named("node"), Arr({finalizer})).Without({"metadata", "namespace"}));
     EXPECT_THAT(asked("node"), UnorderedElementsAre("/api/v1/configmaps", "/api/v1/secrets", "/api/v1/nodes"));
   }
+}
+
+TEST_F(GarbageCollectorTest, LetsNoOwnerGoWhileTheServerHasAKindWithoutACopy) {
+  const auto confirms = [&](std::string_view established) {
+    const Value spec = Obj({{"group", "example.com"},
+                            {"names", Obj({{"plural", "things"}})},
+                            {"versions", Arr({Obj({{"name", "v1"}, {"served", true}})})}});
+    const Value status = Obj({{"conditions", Arr({Obj({{"type", "Established"}, {"status", established}})})}});
+    const Value list = Obj({{"items", Arr({Obj({{"spec", spec}, {"status", status}})})}});
+    return std::ranges::all_of(Look("owner").guards, [&](const Guard& guard) { return IsConfirmed(guard, list); });
+  };
+  Put(kConfigMaps, Going(Named("owner"), Arr({"orphan"})));
+  EXPECT_TRUE(confirms("False"));
+  EXPECT_FALSE(confirms("True"));
+  view_.Set({"example.com", "v1", "things", true}, &nodes_);
+  EXPECT_TRUE(confirms("True"));
 }
 
 // In a circle each would wait for the next.

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "reference/controllers/framework/collected_resources.h"
+
 namespace kp::controllers {
 namespace {
 
@@ -43,6 +45,14 @@ bool Holds(const HoldsOnly& guard, const Answer& answer) {
   });
 }
 
+bool Holds(const DefinesOnly& guard, const Answer& answer) {
+  if (!answer.ok()) return LacksResource(answer);
+  return std::ranges::all_of((*answer)["items"].items(), [&](const Value& definition) {
+    const auto resource = ResourceOfDefinition(definition);
+    return !resource || guard.known.contains(resource->QualifiedName());
+  });
+}
+
 bool Holds(const UserMay& guard, const Answer& answer) {
   return answer.ok() && (*answer)["status"]["allowed"].AsBool() == guard.allowed;
 }
@@ -52,6 +62,7 @@ std::string_view Objection(const ObjectExists&) { return " is gone"; }
 std::string_view Objection(const ObjectIsUnchanged&) { return " has changed"; }
 std::string_view Objection(const HasNoDependents&) { return " holds a dependent"; }
 std::string_view Objection(const HoldsOnly&) { return " holds an unknown object"; }
+std::string_view Objection(const DefinesOnly&) { return " defines an unknown kind"; }
 std::string_view Objection(const UserMay&) { return " answered otherwise"; }
 
 }  // namespace

@@ -43,6 +43,12 @@ struct HoldsOnly {
   std::set<std::string> known;
 };
 
+// No other kinds than these are defined by established CRDs.
+struct DefinesOnly {
+  std::set<std::string> known;  // the names of the CRDs
+  client::ObjectRef ref = {{"apiextensions.k8s.io", "v1", "customresourcedefinitions", false}, "", "", ""};
+};
+
 // The answer to a SubjectAccessReview is this one.
 struct UserMay {
   api::Value review;
@@ -50,7 +56,8 @@ struct UserMay {
   client::ObjectRef ref = {{"authorization.k8s.io", "v1", "subjectaccessreviews", false}, "", "", ""};
 };
 
-using Guard = std::variant<ObjectIsAbsent, ObjectExists, ObjectIsUnchanged, HasNoDependents, HoldsOnly, UserMay>;
+using Guard =
+    std::variant<ObjectIsAbsent, ObjectExists, ObjectIsUnchanged, HasNoDependents, HoldsOnly, DefinesOnly, UserMay>;
 
 // Asks the server.
 void Ask(client::KubeClient& client, const Guard& guard, client::ObjectDone done);
