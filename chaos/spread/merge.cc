@@ -55,10 +55,7 @@ Status MergedRun::Add(const Delivery& delivery) {
   if (is_first) run_ = std::move(*run);
   for (TestResult& result : results) {
     if (!is_first && HoldsForAllSeeds(result)) continue;
-    if (result.outcome == Outcome::kPass && !detailed_.insert(result.id).second) {
-      result.steps = {};
-      result.timeline = {};
-    }
+    trimmer_.Trim(result);
     run_.results.push_back(std::move(result));
   }
   return Status::Ok();

@@ -11,6 +11,7 @@
 #include "chaos/hunt/kubernetes/finding.h"
 #include "chaos/spread/campaign.h"
 #include "chaos/spread/delivery.h"
+#include "reports/pass_trimmer.h"
 #include "reports/results.h"
 
 namespace kp::spread {
@@ -35,7 +36,7 @@ class MergedRun {
 
  private:
   reports::RunRecord run_;
-  std::set<std::string> detailed_;  // the behaviours that have a pass with its steps
+  reports::PassTrimmer trimmer_;
 };
 
 // The results of `hunt kubernetes`. Of the findings of one group, that of the lowest seeds is kept.

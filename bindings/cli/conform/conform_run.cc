@@ -33,6 +33,7 @@
 #include "reference/containers/kernel/interruption.h"
 #include "reports/conformance_claim.h"
 #include "reports/literal_text.h"
+#include "reports/pass_trimmer.h"
 #include "reports/run_findings.h"
 #include "reports/runs/run_folder.h"
 #include "reports/verdict.h"
@@ -432,7 +433,7 @@ class ConformRun {
     evidence_.Count(result);
     tls_worlds_ +=
         std::ranges::any_of(result.timeline, [](const auto& e) { return e.object == kWorld && e.event == "tls"; });
-    Trim(result);
+    trimmer_.Trim(result);
     if (result.reason == reports::Reason::kClusterLost) Abort(result.message);
     if (failed)
       progress_.Say("FAIL " + result.id + " (" + result.backend + ", seed " + std::to_string(result.seed) + ")");
@@ -441,17 +442,6 @@ class ConformRun {
     ++ended_[index % ended_.size()];
     if (options_.retries > 0 && IsWorthRepeating(result, true)) repeatable_[index] = run_.results.size();
     run_.results.push_back(std::move(result));
-  }
-
-  // A campaign's passes beyond a behaviour's first say nothing new, and would make files that nobody can open.
-  void Trim(reports::TestResult& result) {
-    if (result.outcome != Outcome::kPass) return;
-    const auto [told, is_first] = told_.try_emplace({result.id, result.backend});
-    std::set<std::string>& statements = told->second;
-    std::erase_if(result.statements, [&](const std::string& id) { return !statements.insert(id).second; });
-    if (is_first) return;
-    result.steps.clear();
-    result.timeline.clear();
   }
 
   const ConformOptions& options_;
@@ -477,8 +467,7 @@ class ConformRun {
   RunEvidence evidence_{options_.shape};
   int tls_worlds_ = 0;
   std::vector<conformance::KnownDeviation> expected_;
-  // The behaviours and backends with a pass told in full, and the statements that their passes have checked.
-  std::map<std::pair<std::string, std::string>, std::set<std::string>> told_;
+  reports::PassTrimmer trimmer_;
 };
 
 }  // namespace
