@@ -78,7 +78,8 @@ int WritePages(const Json& input) {
 
 // The other commands below `report` have stable names of their own.
 int RunReportCommand(int argc, char** argv) {
-  if (argc < 2) return Complain("report", UnknownCommand("report", ""), kUsage);
+  const std::string_view command = argc < 2 ? "" : argv[1];
+  if (command != "pages") return Complain("report", UnknownCommand("report", command), kUsage);
   std::string documentation;
   std::string openapi;
   std::string out;
