@@ -10,6 +10,7 @@ Exits with 1 for findings, 77 where that cannot be told: a clone without the com
 """
 
 import concurrent.futures
+import itertools
 import os
 import re
 import shutil
@@ -80,7 +81,10 @@ def lint_cpp(paths: list[str], generated: str) -> bool:
                f"--header-filter=/({covered_names})$"]
     # Every fuzz target defines the same entry point, so each is read alone.
     combinable = [path for path in sources if not path.endswith("_fuzz.cc")]
-    groups = [batch.files for batch in batches.batches(ROOT, combinable, renames=False)]
+    # The headers of two libraries may use one name for different things.
+    libraries = batches.Libraries(ROOT)
+    groups = [batch.files for _, files in itertools.groupby(sorted(combinable, key=libraries.owner), libraries.owner)
+              for batch in batches.batches(ROOT, list(files), renames=False)]
     groups += [[path] for path in sorted(set(sources).difference(*groups))]
     with tempfile.TemporaryDirectory() as folder:
         units = [os.path.join(folder, f"unit{number}.cc") for number in range(len(groups))]

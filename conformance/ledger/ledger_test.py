@@ -166,7 +166,8 @@ class Tool(unittest.TestCase):
     def test_a_field_is_listed_unless_a_test_checks_it_on_the_bundled_cluster(self):
         self.label()
         limit, mode = re.findall(r"Kettle\.\w+\n(\w+)", (self.root / "statements/api/home-v1.txt").read_text())
-        self.assertEqual(self.tool(0, "fields"), "api/home-v1 Kettle.limit: no test\napi/home-v1 Kettle.mode: no test\n")
+        self.assertEqual(self.tool(0, "fields"),
+                         "api/home-v1 Kettle.limit: no test\napi/home-v1 Kettle.mode: no test\n")
         self.source("cases/a.yaml", json.dumps([{"id": "d/e/f", "steps": [{"steps": [{"cites": limit}]}]},
                                                 {"id": "d/e/g", "steps": [{"cites": mode}], "bundled": "is cold"}]))
         self.assertEqual(self.tool(0, "fields"), "api/home-v1 Kettle.mode: the bundled cluster is cold\n")

@@ -38,9 +38,8 @@ class Plugin final : public Peer {
         node_(t.MustGet(client::kPods, options_["pod"].str())["spec"]["nodeName"].str()),
         timer_(t.cluster().env()) {
     auto server = fixtures::NodePlugin::Start(
-        t.cluster().env(), {[this](const std::string& method, const Value& request, Completion<Result<Value>> reply) {
-                              OnCall(method, request, std::move(reply));
-                            },
+        t.cluster().env(), {[this](const std::string& method, const Value& request,
+                                   const Completion<Result<Value>>& reply) { OnCall(method, request, reply); },
                             [this](const std::string& method) { return ResponseTo(method, Value()); }});
     if (!server.ok()) t.Inconclusive("the plugin cannot listen: " + server.status().message());
     server_ = std::move(*server);
@@ -103,7 +102,7 @@ class Plugin final : public Peer {
     record_ = record_.With(key, Value::Array(std::move(items)));
   }
 
-  void OnCall(const std::string& method, const Value& request, Completion<Result<Value>> reply) {
+  void OnCall(const std::string& method, const Value& request, const Completion<Result<Value>>& reply) {
     const int64_t seconds = (t_.cluster().env().Now() - started_) / 1s;
     Record("calls", Obj({{"method", method}, {"seconds", seconds}}));
     Record(method, request);
