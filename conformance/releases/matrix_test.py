@@ -68,7 +68,8 @@ class Confirmations(unittest.TestCase):
                 confirmations.release_of(record)
 
     def test_the_table_names_only_behaviours_of_the_catalogue(self):
-        catalogue = "".join(path.read_text() for path in (matrix.ROOT / "conformance/catalogue").glob("*.yaml"))
+        catalogue = "".join(path.read_text() for directory in ("catalogue", "cases")
+                            for path in (matrix.ROOT / "conformance" / directory).glob("*.yaml"))
         listed = {line.split()[0] for line in matrix.CONFIRMED.read_text().splitlines() if not line.startswith("#")}
         self.assertEqual(listed - set(re.findall(r"^- id: (\S+)", catalogue, re.M)), set())
 
