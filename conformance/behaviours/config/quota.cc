@@ -68,12 +68,10 @@ BEHAVIOUR("config/quota/containers-must-say-what-is-limited") {
   NeedNoDefaultResources(t);
   LimitUse(t, "compute", Obj({{"limits.memory", "1Gi"}, {"requests.cpu", "1"}}));
   const Value pod = Pod("a");
-  t.Cite("b48097d106");
   t.ExpectError(t.Create(kPods, pod), 403, "Forbidden",
                 "failed quota: compute: must specify limits.memory for: c; requests.cpu for: c");
   const Value container = Needing(pod["spec"]["containers"][0], Obj({{"cpu", "100m"}}), Obj({{"memory", "64Mi"}}));
   t.MustCreate(kPods, pod.With({"spec", "containers"}, Arr({container})));
-  t.EndCitation();
   AwaitUse(t, "compute", Obj({{"limits.memory", "64Mi"}, {"requests.cpu", "100m"}}));
 }
 

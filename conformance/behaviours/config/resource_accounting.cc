@@ -63,7 +63,7 @@ BEHAVIOUR("config/quota/bounds-each-compute-resource-exactly") {
   LimitUse(t, "q",
            Parsed("{requests.ephemeral-storage: 1Gi, limits.ephemeral-storage: 2Gi, hugepages-2Mi: 4Mi, "
                   "requests.kubeproof.test/widgets: '2'}"));
-  t.Cite("6a8a5752af 9b5de0b57c af2b426e4d c3c187d1ed f923d5f717");
+  t.Cite("6a8a5752af af2b426e4d f923d5f717");
   for (const auto& [resources, denial] : {
            std::pair("{}", ""),
            {"{requests: {ephemeral-storage: 1024Mi}, limits: {ephemeral-storage: 2Gi}}", ""},

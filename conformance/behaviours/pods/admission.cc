@@ -278,7 +278,6 @@ BEHAVIOUR("pods/update/deadline-may-only-shrink") {
   auto set = [&](int seconds) {
     return t.Patch(kPods, "p", client::PatchType::kMerge, Obj({{"spec", Obj({{"activeDeadlineSeconds", seconds}})}}));
   };
-  t.Cite("9b40e2ce51");
   t.ExpectEq(t.Must(set(50), "lower the deadline")["spec"]["activeDeadlineSeconds"], 50, "the lower deadline");
   t.ExpectInvalid(set(60), "spec.activeDeadlineSeconds", "must be less than or equal to previous value");
 }
@@ -371,10 +370,10 @@ BEHAVIOUR("pods/admission/enforces-mountable-secrets") {
         with_container("env: [{name: A, valueFrom: {secretKeyRef: {key: k, name: " + secret + "}}}]"),
         with_container("envFrom: [{secretRef: {name: " + secret + "}}]")};
   };
-  t.Cite("0dc55e0de2 1907a52a1d 3c7773bdc1 d6391d2dbb e2e12d2bf9 e420b8f7a2 f2df450edf");
+  t.Cite("1907a52a1d 3c7773bdc1 d6391d2dbb e2e12d2bf9 e420b8f7a2");
   for (const Value& each : pods_using("listed"))
     t.Must(t.Create(kPods, each, {.dry_run = true}), "use a listed Secret");
-  t.Cite("0dc55e0de2 1907a52a1d 3c7773bdc1 c26ae6e486 d6391d2dbb e2e12d2bf9 e420b8f7a2 f2df450edf");
+  t.Cite("1907a52a1d 3c7773bdc1 c26ae6e486 d6391d2dbb e2e12d2bf9 e420b8f7a2");
   for (const Value& each : pods_using("other")) {
     t.ExpectError(t.Create(kPods, each, {.dry_run = true}), 403, "Forbidden", "does not reference");
   }
