@@ -170,6 +170,33 @@
             - {each: [always], cites: "0ac2cf0770"}
             - {each: [absent], cites: "7818213e90 3185a9a9a1 8620682d29"}
 
+- id: documented/pod-fields-status/always-has-no-fallback
+  then: With the policy Always, a regular or an ephemeral container does not start if the pull fails, even if the node has the image.
+  needs: [nodes, real-containers, disruption, fast-time]  # it leaves an image of a few kilobytes on the node
+  bundled: pulls images from the network of the machine, and not from that of the node
+  steps:
+    - {create: Pod/r, with: {spec.hostNetwork: true}}
+    - {<<: *ready, get: Pod/r, save: host}
+    - {let: {down: false}, registry: r, answer: "down ? dyn({'status': 404}) : {'image': 'one'}"}
+    - note: the image has no program, so a container with an ID is all that a successful pull gives
+      let: {pulling: {name: always, image: "${r.host}/${own}:a", imagePullPolicy: Always, command: [/none]}}
+      create: Pod/first
+      with: &near {spec: {nodeName: "${host.spec.nodeName}", restartPolicy: Never}, spec.containers.1: "${pulling}"}
+    - {wait: 90s, expect: "size(r.requests) > 0", otherwise: the runtime does not pull over plain HTTP from a loopback address}
+    - {get: Pod/first, wait: 90s, expect: &created "self.status.containerStatuses.all(s, has(s.containerID))"}
+    - {let: {down: true}, create: Pod/a, with: *near}
+    - {create: Pod/b, with: [*near, {spec.containers.1.imagePullPolicy: IfNotPresent}]}
+    - {get: Pod/b, wait: 90s, expect: *created, otherwise: the node pulls or verifies every image}
+    - {update: Pod/b/ephemeralcontainers, with: {spec.ephemeralContainers: ["${pulling}"], spec.ephemeralContainers.0.name: debug}}
+    - wait: 90s
+      stays: 2s
+      expect: >-
+        self.status[item].exists(s, s.name in ['always', 'debug'] && !has(s.containerID) &&
+        s.state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff'])
+      steps:
+        - {get: Pod/a, each: [containerStatuses], cites: "398ca9a4bf"}
+        - {get: Pod/b, each: [ephemeralContainerStatuses], cites: "0ac2cf0770"}
+
 - id: documented/pod-fields-status/resized-resources
   then: The status shows the requests that the node has admitted and the resources that are in force, before and after a resize.
   since: "1.33"

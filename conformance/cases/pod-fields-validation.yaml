@@ -91,7 +91,6 @@
         - each: &tags [["example.com/a:1", IfNotPresent], ["example.com/a:latest", Always]]
           with: {spec.ephemeralContainers.1.image: "${item[0]}"}
           has: {spec.ephemeralContainers.new.imagePullPolicy: "${item[1]}"}
-          cites: "6294dac235"
         - each: [Always, Never, IfNotPresent]
           with: {spec.ephemeralContainers.1.imagePullPolicy: "${item}"}
           status: 200
@@ -105,7 +104,7 @@
             - {each: *g, cites: "94064f5fd6"}
             - {each: *h, cites: "67d6751e22"}
             - {each: *f, cites: "94064f5fd6 67d6751e22"}
-            - {each: [{restartPolicy: Always}, {restartPolicy: Never}], cites: "8f73a378f0"}
+            - {each: [{restartPolicy: Always}, {restartPolicy: OnFailure}, {restartPolicy: Never}], cites: "8f73a378f0"}
             - if: release >= 35
               each: [{restartPolicyRules: [&rule {action: Restart, exitCodes: {operator: In, values: [1]}}]}]
               cites: "33ba647357"
@@ -165,7 +164,6 @@
         - each: *tags
           with: {spec.containers.c.image: "${item[0]}"}
           has: {spec.containers.c.imagePullPolicy: "${item[1]}"}
-          cites: "77a9905432"
         - with: {spec.containers.c.env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}
           has: {spec.containers.c.env.A.valueFrom.fieldRef.apiVersion: v1}
           cites: "09048bb314"

@@ -46,7 +46,7 @@
   then: The API server accepts a resize of an ordinary init container.
   since: "1.36"
   leaveAlone: [resources]
-  contradicts: "aec65477ff"
+  contradicts: "aec65477ff 8d4f997524"
   correction: Since Kubernetes 1.36, init containers that are not sidecars can be resized too.
   steps:
     - {create: Pod/a, with: {spec.schedulerName: "${own}", spec.initContainers: [{name: i, image: test, resources: *burst}]}}
@@ -139,7 +139,7 @@
         status.conditions.PodResizeInProgress: {status: "True", reason: Error, observedGeneration: "${resized.metadata.generation}"}
         status.containerStatuses.c: {restartCount: 0, allocatedResources: {memory: 20Mi}, resources: {limits: {memory: 64Mi}}}
       expect: "self.status.conditions.exists(c, c.type == 'PodResizeInProgress' && c.message != '')"
-      cites: "0459245236 6bec71bcb6 17ad36ca1a a36f79e8af 2ac9bc3585 5d99b09e63 6aac35d972 2dbdfae9eb ab0c1b0f7f"
+      cites: "0459245236 6bec71bcb6 17ad36ca1a a36f79e8af 2ac9bc3585 5d99b09e63 6aac35d972 2dbdfae9eb ab0c1b0f7f 91f5e4947c"
 - id: documented/pod-resize-facts/generation-of-a-running-resize
   then: The condition PodResizeInProgress keeps the generation at which the resize began.
   since: "1.34"

@@ -117,7 +117,7 @@
         - {exec: Pod/a, run: [cat, "/sys/kernel/mm/hugepages/hugepages-${item[0]}kB/nr_hugepages"], save: pages}
         - get: Node/${pod.spec.nodeName}
           expect: "'hugepages-' + item[1] in self.status.capacity && 'hugepages-' + item[1] in self.status.allocatable"
-          cites: "92c896a578 5faa9a706d"
+          cites: "5faa9a706d"
           save: node
         - expect: quantity(node.status.capacity['hugepages-' + item[1]]).asInteger() == int(pages.output.trim()) * item[0] * 1024
           otherwise: the pages have changed since the kubelet started

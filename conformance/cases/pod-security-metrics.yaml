@@ -28,14 +28,36 @@
       wait: true
       expect: self.headers.warning.contains('PodSecurity')
       cites: "5bd84119c4"
+    - let:
+        selected: {selector: {matchLabels: {app: a}}, template: "${template}"}
+        job: {template: {spec: {restartPolicy: Never, containers: "${template.spec.containers}"}}}
+    - each:
+        - [api/v1, replicationcontrollers, {template: "${template}"}]
+        - [apis/apps/v1, replicasets, "${selected}"]
+        - [apis/apps/v1, statefulsets, "${selected}"]
+        - [apis/apps/v1, daemonsets, "${selected}"]
+        - [apis/batch/v1, jobs, "${job}"]
+        - [apis/batch/v1, cronjobs, {schedule: "0 0 1 1 *", jobTemplate: {spec: "${job}"}}]
+      let: {lines: 'pod_security_evaluations_total[{]decision="deny",mode="audit",.*"v1.3".*resource="controller".*'}
+      steps:
+        - &shown {request: GET /metrics, accept: text/plain, expect: "self.text.contains('pod_security_')",
+                  otherwise: the metrics are hidden}
+        - &count {let: {before: "${(self.text.findAll(lines).map(l, double(l.split(' ')[1])) + [0.0]).sum()}"}}
+        - <<: *workload
+          request: POST /${item[0]}/namespaces/${ns}/${item[1]}?dryRun=All
+          body: {metadata: {name: a}, spec: "${item[2]}"}
+        - request: GET /metrics
+          accept: text/plain
+          expect: "(self.text.findAll(lines).map(l, double(l.split(' ')[1])) + [0.0]).sum() > double(before)"
+          cites: "5bd84119c4"
     - each:
         - {resource: controller, more: 2, step: workload}
         - {resource: pod, more: 2, step: pod}
         - {resource: pod, more: 0, step: ignored}
       let: {lines: 'pod_security_evaluations_total[{]decision="deny",mode="audit",.*"v1.3".*resource="${item.resource}".*'}
       steps:
-        - {request: GET /metrics, accept: text/plain, expect: "self.text.contains('pod_security_')", otherwise: the metrics are hidden}
-        - &count {let: {before: "${(self.text.findAll(lines).map(l, double(l.split(' ')[1])) + [0.0]).sum()}"}}
+        - *shown
+        - *count
         - {if: item.step == 'workload', steps: [*workload, *workload]}
         - if: item.step == 'pod'
           create: Pod/a

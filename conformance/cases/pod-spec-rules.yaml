@@ -182,7 +182,7 @@
             - {spec.tolerations.99: {key: example.com/b, operator: Exists}}
           with: ${item}
           status: 200
-          cites: "337b2ddc35 2f89b99be1 8d4f997524"
+          cites: "337b2ddc35"
         - each: [{spec.restartPolicy: Never}, {spec.hostname: b}, {spec.dnsPolicy: Default}, {spec.serviceAccountName: b},
                  {spec.containers.c.workingDir: /tmp}, {spec.containers.c.env: [{name: A, value: b}]},
                  {spec.containers.c.resources.requests.cpu: 7m}, {spec.volumes.99: {name: v, emptyDir: {}}}]
@@ -192,13 +192,21 @@
         - each: [{spec.tolerations.0: null}, {spec.tolerations.0.key: example.com/b}, {spec.tolerations.0.effect: NoSchedule}]
           with: ${item}
           invalid: spec.tolerations
-          cites: "2f89b99be1"
         - each: [{name: j}, {args: [a]}, {command: [a]}, {workingDir: /tmp}, {env: [{name: A, value: b}]}, {restartPolicy: Always}]
           with: {spec.initContainers.i: "${item}"}
           invalid: spec
-          cites: "8d4f997524"
+          cites: "337b2ddc35"
         - {each: [command, args], with: {"spec.containers.c.${item}": [a]}, invalid: spec, cites: "72fceff501"}
         - {with: {spec.containers.c.livenessProbe.terminationGracePeriodSeconds: null}, invalid: spec, cites: "0a9cacc2b9"}
+- id: documented/pod-spec-rules/toleration-seconds-can-change
+  then: An update of a pod can change and remove the tolerationSeconds of an existing toleration.
+  contradicts: "2f89b99be1"
+  correction: An update can add tolerations, and it can also change or remove the tolerationSeconds of the existing ones.
+  steps:
+    - create: Pod/a
+      with: {spec.schedulerName: "${own}", spec.tolerations: [{key: a, operator: Exists, effect: NoExecute, tolerationSeconds: 60}]}
+    - {each: [30, 90, null], update: Pod/a, with: &seconds {spec.tolerations.0.tolerationSeconds: "${item}"}, has: *seconds}
+
 - id: documented/pod-spec-rules/ephemeral-containers
   then: An ephemeral container is added only through its subresource, has no ports or probes, and then cannot be changed.
   steps:
@@ -344,7 +352,6 @@
           steps:
             - with: {spec.containers.c.image: "${repository}@${digest}"}
               has: {spec.containers.c.imagePullPolicy: IfNotPresent}
-              cites: "48b974fcd1"
             - {with: {spec.containers.c.image: "${repository}:latest"}, has: {spec.containers.c.imagePullPolicy: Always},
                cites: "576ead05d9"}
         - create: Deployment/a
@@ -359,7 +366,7 @@
           cites: "ab0b31c23c"
 - id: documented/pod-spec-rules/pull-policy-without-tag
   then: An image without a tag or with the tag latest gets the pull policy Always.
-  contradicts: "d9b3bc7c0e"
+  contradicts: "d9b3bc7c0e 77a9905432 6294dac235"
   correction: IfNotPresent is the default only for an image with a digest or with a tag other than latest. For others, it is Always.
   steps:
     - create: Deployment/a
@@ -367,6 +374,20 @@
       each: [kubeproof.invalid/a, "kubeproof.invalid/a:latest"]
       with: {spec.template.spec.containers.c.image: "${item}"}
       has: {spec.template.spec.containers.c.imagePullPolicy: Always}
+    - {create: Pod/a, with: {spec.schedulerName: "${own}"}}
+    - update: Pod/a/ephemeralcontainers
+      with: {spec.ephemeralContainers: [{name: e, image: kubeproof.invalid/a}]}
+      has: {spec.ephemeralContainers.e.imagePullPolicy: Always}
+- id: documented/pod-spec-rules/pull-policy-of-latest-with-a-digest
+  then: An image with both the tag latest and a digest gets the pull policy Always.
+  contradicts: "48b974fcd1"
+  correction: A digest makes IfNotPresent the default, unless the image also has the tag latest. In that case, the default is Always.
+  steps:
+    - create: PodTemplate/a
+      dry: true
+      with: {template.spec.containers.c.image: "kubeproof.invalid/a:latest@sha256:${'00000000'.replace('0', '01234567')}"}
+      has: {template.spec.containers.c.imagePullPolicy: Always}
+
 - id: documented/pod-spec-rules/qos-counts-all-containers
   then: The resources of init containers, sidecars and app containers all count for the QoS class of a pod.
   leaveAlone: [resources]

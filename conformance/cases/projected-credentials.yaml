@@ -56,7 +56,7 @@
       each: [a, b]
       run: [files, /v/..data/token]
       expect: "self.output.contains('token: mode 100600 owner 1234:')"
-      cites: "b565347ab4 2f8694154f"
+      cites: "2f8694154f"
     - update: Pod/a/ephemeralcontainers
       with:
         spec.ephemeralContainers:
@@ -66,6 +66,28 @@
     - {<<: *owned, each: [a], stays: 2s, cites: "fc622ff413"}
     - {exec: Pod/a, container: same, run: [cat, /v/token], has: {exitCode: 0}, cites: "a6fe48c1aa"}
     - {exec: Pod/a, container: other, run: [cat, /v/token], has: {exitCode: 1}, cites: "a6fe48c1aa fc622ff413"}
+
+- id: documented/projected-credentials/other-files-belong-to-root
+  then: In a pod with runAsUser, the files that a volume projects from a ConfigMap, a Secret or the downward API belong to root.
+  needs: [nodes, real-containers]
+  leaveAlone: [security]
+  contradicts: "b565347ab4"
+  correction: A projected token belongs to the user of the containers. Files from ConfigMaps, Secrets and the downward API belong to root.
+  steps:
+    - {create: ConfigMap/a, with: {data.map: a}}
+    - {create: Secret/a, with: {stringData.secret: a}}
+    - create: Pod/a
+      with:
+        - *token
+        - spec.securityContext.runAsUser: 1234
+          spec.volumes.v.projected.sources.1: {configMap: {name: a}}
+          spec.volumes.v.projected.sources.2: {secret: {name: a}}
+          spec.volumes.v.projected.sources.3: {downwardAPI: {items: [{path: name, fieldRef: {fieldPath: metadata.name}}]}}
+    - *running
+    - each: [[token, "1234"], [map, "0"], [secret, "0"], [name, "0"]]
+      exec: Pod/a
+      run: [files, "/v/..data/${item[0]}"]
+      expect: self.output.contains(' owner ' + item[1] + ':')
 
 - id: documented/projected-credentials/trust-bundle-selection
   then: A trust bundle projection has either a name, or a signer with an optional selector.
@@ -184,6 +206,9 @@
           - [ED25519, "MCowBQYDK2VwAyEA|KjAFBgMrZXAD|MAUGAytlcAMh"]
           - [ECDSAP256, "BggqhkjOPQMB|CCqGSM49AwEH|KoZIzj0D"]
           - [ECDSAP384, "AQYFK4EEACID|BgUrgQQAIgNi|BSuBBAAiA2IA"]
+          - [ECDSAP521, "AgEGBSuBBAAjA4GG|AQYFK4EEACMDgYYA|BgUrgQQAIwOB"]
+          - [RSA3072, "9w0BAQEFAAOCAY8A|DQEBAQUAA4IBjwAw|AQEBBQADggGPADCC"]
+          - [RSA4096, "9w0BAQEFAAOCAg8A|DQEBAQUAA4ICDwAw|AQEBBQADggIPADCC"]
     - create: Pod/a
       with:
         - *certificate
@@ -191,7 +216,7 @@
             ${types.map(t, {'podCertificate': {'signerName': own + '.example.com/' + t[0].lowerAscii(), 'keyType': t[0], 'keyPath': t[0]}})}
     - list: PodCertificateRequest
       each: ${types}
-      wait: 60s
+      wait: 120s
       expect: >-
         self.items.exists(r, r.spec.podName == 'a' && r.spec.signerName == own + '.example.com/' + item[0].lowerAscii() &&
         r.spec.stubPKCS10Request.matches(item[1]))

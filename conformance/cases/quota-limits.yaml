@@ -137,6 +137,12 @@
     - {create: Pod/a, dry: true, with: {spec.containers.c.resources.requests.cpu: 20m}, invalid: spec.containers}
     - {create: Pod/a, with: {spec.containers.c.resources: {requests: {cpu: 20m}, limits: {cpu: 200m}}}, status: 200, cites: "f50aa72fec"}
     - {get: Pod/a, wait: true, has: {status.conditions.PodScheduled.status: "True"}, cites: "f50aa72fec"}
+    - if: release >= 33
+      update: Pod/a/resize
+      dry: true
+      steps:
+        - {with: {spec.containers.c.resources.limits.cpu: 500m}, wait: true, otherwise: the pod cannot be resized}
+        - {with: {spec.containers.c.resources.limits.cpu: 600m}, status: 403, expect: "self.message.contains('500m')", cites: "abbd669afd"}
 
 - id: documented/quota-limits/volume-attributes-class-of-a-claim
   then: A claim can be created with a VolumeAttributesClass, and can change it once it is bound.

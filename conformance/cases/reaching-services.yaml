@@ -18,6 +18,22 @@
         - each: [services/plain]
           cites: "92496eb047"
           steps: [{as: {user: "${own}"}, status: 403}, {as: {token: "${own}"}, status: 401}]
+- id: documented/reaching-services/proxy-to-a-node
+  then: Unless the client names a scheme, the API server forwards plain HTTP without credentials to a port of a node.
+  needs: [nodes, real-containers]
+  leaveAlone: [security]
+  steps:
+    - {create: Pod/a, with: {spec.hostNetwork: true, spec.containers.c: {args: [http, --port=18347], ports: [{containerPort: 18347}]}}}
+    - {<<: *running, save: pod}
+    - accept: "*/*"
+      wait: true
+      expect: self.text.startsWith('GET /request HTTP/1')
+      steps:
+        - {request: "GET /api/v1/nodes/http:${pod.spec.nodeName}:18347/proxy/request", otherwise: the API server does not reach this port}
+        - request: GET /api/v1/nodes/${pod.spec.nodeName}:18347/proxy/request
+          expect: self.text.startsWith('GET /request HTTP/1') && !self.text.lowerAscii().contains('authorization:')
+          cites: "e89d7e4b01"
+
 - id: documented/reaching-services/proxy-balances
   then: The API server spreads the requests for a Service over its pods, and a pod that is not ready gets none.
   needs: [nodes, real-containers]

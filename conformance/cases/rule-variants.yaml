@@ -61,6 +61,39 @@
           from: {roleRef: {kind: ClusterRole, name: "${own}"}, subjects: ["${item[1]}"]}
         - {request: GET /metrics, accept: "*/*", as: *reader, wait: true, has: {status: 200}, cites: "789e1bd4ac"}
 
+- id: documented/rule-variants/reasons-of-authorizer-checks
+  then: In a policy, the check of a resource or a path gives the same reason as an access review.
+  steps:
+    - create: ClusterRole/${own}
+      from: {rules: [{verbs: [get], nonResourceURLs: ["/${own}"]}, {verbs: [get], apiGroups: ["${own}.example.com"], resources: [things]}]}
+    - create: ClusterRoleBinding/${own}
+      from: {roleRef: {kind: ClusterRole, name: "${own}"}, subjects: [{kind: User, name: "${own}"}]}
+    - {create: Role/a, from: {rules: [{verbs: [create], apiGroups: [""], resources: [configmaps]}]}}
+    - {create: RoleBinding/a, from: {roleRef: {kind: Role, name: a}, subjects: [{kind: User, name: "${own}"}]}}
+    - create: ValidatingAdmissionPolicy/${own}
+      from:
+        spec:
+          matchConstraints:
+            namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: "${ns}"}}
+            resourceRules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [configmaps]}]
+          validations:
+            - expression: request.name != 'path' || authorizer.path('/${own}').check('get').reason() == object.data.reason
+            - expression: >-
+                request.name != 'resource' ||
+                authorizer.group('${own}.example.com').resource('things').check('get').reason() == object.data.reason
+    - {create: "ValidatingAdmissionPolicyBinding/${own}", from: {spec: {policyName: "${own}", validationActions: [Deny]}}}
+    - as: {user: "${own}"}
+      wait: true
+      steps:
+        - each: [[resource, {resourceAttributes: {verb: get, group: "${own}.example.com", resource: things}}]]
+          cites: "38aaa3e45f"
+          steps: &reason
+            - {create: SelfSubjectAccessReview, from: {spec: "${item[1]}"}, has: {status.allowed: true}, save: review}
+            - {expect: has(review.status.reason), wait: 1s, otherwise: the authorizer gives no reason}
+            - {create: "ConfigMap/${item[0]}", dry: true, with: {data.reason: other}, status: 422}
+            - {create: "ConfigMap/${item[0]}", dry: true, with: {data.reason: "${review.status.reason}"}, status: 200}
+        - {each: [[path, {nonResourceAttributes: {verb: get, path: "/${own}"}}]], cites: "8948236b5e", steps: *reason}
+
 - id: documented/rule-variants/user-facing-roles
   then: The roles admin, edit and view take effect in the namespace of their binding, and cluster-admin allows anything anywhere.
   steps:

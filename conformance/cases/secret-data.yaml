@@ -224,9 +224,25 @@
       get: Pod/a
       expect: "!has(self.status.containerStatuses) || self.status.containerStatuses.all(c, has(c.state.waiting))"
       stays: 2s
-      cites: "d98f09c8e1 d35d889869 4ad387c1ed"
+      cites: "d98f09c8e1 d35d889869"
     - {create: Secret/late}
-    - {<<: *ready, cites: "d82ba15889 4ad387c1ed"}
+    - {<<: *ready, cites: "d82ba15889"}
+
+- id: documented/secret-data/variable-holds-back-one-container
+  then: If only the variables of one container need a missing Secret, the pod's other containers start.
+  needs: [nodes]
+  contradicts: "4ad387c1ed"
+  correction: >-
+    A missing Secret of a mounted volume keeps all containers of the pod from starting. One that supplies variables holds back only the
+    containers that refer to it, and those that must wait for them.
+  steps:
+    - create: Pod/a
+      with: {spec.containers.c.envFrom: [{secretRef: {name: missing}}], spec.containers.1: {name: unrelated, image: test}}
+    - get: Pod/a
+      wait: 90s
+      has:
+        status.containerStatuses.c.state.waiting.reason: CreateContainerConfigError
+        status.containerStatuses.unrelated.state.running: {}
 
 - id: documented/secret-data/required-config-map
   then: A pod does not start while its ConfigMap exists only in another namespace, or lacks the key that the pod needs.

@@ -5,14 +5,14 @@
     - create: Service/a
       dry: true
       steps:
-        - {with: {spec.clusterIP: ""}, expect: "isIP(self.spec.clusterIP)", cites: "9757f99509 4992491fe3"}
+        - {with: {spec.clusterIP: ""}, expect: "isIP(self.spec.clusterIP)", cites: "9757f99509"}
         - with: {spec: {clusterIP: None, clusterIPs: [None]}}
           has: {spec: {clusterIP: None, clusterIPs: [None]}}
-          cites: "9757f99509 4992491fe3 3a6dd85dfd"
+          cites: "9757f99509 3a6dd85dfd"
         - each: [none, example.com, 10.0.0.0/8]
           with: {spec: {clusterIP: "${item}", clusterIPs: ["${item}"]}}
           invalid: spec.clusterIPs
-          cites: "9757f99509 4992491fe3"
+          cites: "9757f99509"
         - {with: {spec: &external {type: ExternalName, externalName: a.example.com}}, has: {spec: {clusterIP: null, clusterIPs: null}}}
         - with: [{spec: *external}, {spec: &same {clusterIP: "${taken.spec.clusterIP}", clusterIPs: ["${taken.spec.clusterIP}"]}}]
           invalid: spec.clusterIPs
@@ -24,7 +24,18 @@
     - {create: Service/a, with: {spec: *same}, invalid: spec.clusterIPs, cites: "06bc984ec3"}
     - {create: Service/a, with: {spec: {clusterIP: 192.0.2.1, clusterIPs: [192.0.2.1]}}, invalid: spec.clusterIPs, cites: "06bc984ec3"}
     - {delete: Service/taken}
-    - {create: Service/a, with: {spec: *same}, wait: true, has: {spec: *same}, cites: "06bc984ec3 9757f99509 4992491fe3"}
+    - {create: Service/a, with: {spec: *same}, wait: true, has: {spec: *same}, cites: "06bc984ec3 9757f99509"}
+
+- id: documented/service-fields/empty-entry-of-cluster-ips
+  then: The API server rejects a Service whose clusterIPs hold an empty string.
+  contradicts: "4992491fe3"
+  correction: An entry of clusterIPs is "None" or an IP address. To have an address allocated, leave the list empty or omit it.
+  steps:
+    - create: Service/a
+      dry: true
+      steps:
+        - {with: {spec.clusterIPs: []}, expect: "isIP(self.spec.clusterIPs[0])"}
+        - {with: {spec: {clusterIP: "", clusterIPs: [""]}}, invalid: spec.clusterIPs}
 
 - id: documented/service-fields/cluster-ip-updates
   then: The cluster IPs change only when a Service turns into an ExternalName Service, which clears them, or back, which may choose them.
@@ -44,7 +55,7 @@
 - id: documented/service-fields/ip-families
   then: A Service has one family by default, and its cluster IPs match its families.
   steps:
-    - {create: Service/taken, has: {spec.ipFamilyPolicy: SingleStack}, save: taken, cites: "24a050c2da"}
+    - {create: Service/taken, has: {spec.ipFamilyPolicy: SingleStack}, save: taken}
     - {delete: Service/taken}
     - create: Service/a
       dry: true
@@ -60,6 +71,13 @@
       with: {spec: "${item}"}
       has: {spec: {ipFamilyPolicy: SingleStack, ipFamilies: "${taken.spec.ipFamilies}"}}
       cites: "532700d723"
+
+- id: documented/service-fields/family-policy-without-selector-and-address
+  then: A headless Service without a selector gets the policy RequireDualStack.
+  contradicts: "24a050c2da"
+  correction: The default is SingleStack, except for a headless Service without a selector, which gets RequireDualStack.
+  steps:
+    - {create: Service/a, dry: true, with: {spec: {clusterIP: None, selector: null}}, has: {spec.ipFamilyPolicy: RequireDualStack}}
 
 - id: documented/service-fields/protocols
   then: A port is TCP by default and can be TCP, UDP or SCTP. Its application protocol is a service name or a prefixed name.

@@ -172,6 +172,19 @@
       wait: true
       expect: self.output.matches('iptables_localhost_nodeports_accepted_packets_total [1-9]')
       cites: "8decf85f05"
+    - if: metrics.output.contains('iptables_localhost_nodeports_accepted_packets_total')
+      exec: Pod/host
+      let: {line: "(?m)^[a-z_]*iptables_localhost_nodeports_accepted_packets_total .*"}
+      steps:
+        - {run: *metrics, save: earlier}
+        - {sleep: 2s}
+        - {run: *metrics, save: idle}
+        - {run: [repeat, "50", get, "${host.status.hostIP}:${svc.spec.ports[0].nodePort}"]}
+        - note: connections to another address do not count, which shows only while nobody else uses localhost
+          if: idle.output.find(line) == earlier.output.find(line)
+          run: *metrics
+          expect: double(self.output.find(line).split(' ')[1]) < double(idle.output.find(line).split(' ')[1]) + 50.0
+          cites: "8decf85f05"
 
 - id: documented/service-proxy/health-metrics
   then: kube-proxy counts the answers of its readiness and liveness endpoints in two metrics.

@@ -49,6 +49,11 @@
           cites: "4a2746aa94 9b5c2f9d11 bef658876a a422d915b8"
         - expect: &even "self.exitCode == 0 && size(self.output.findAll('x')) >= 10 && size(self.output.findAll('z')) >= 10"
           cites: "a92b220825"
+    - note: repeated attempts would let an uneven proxy pass, so this sample is large and is taken once
+      exec: Pod/client
+      run: [repeat, "80", get, "${open}${svc.spec.clusterIP}${close}:80"]
+      steps: &sample [{save: one}, {save: two}]
+    - {expect: &balanced "['x', 'z'].all(p, size((one.output + two.output).findAll(p)) >= 48)", cites: "a92b220825"}
     - {update: Service/a, with: {spec.internalTrafficPolicy: Local}}
     - exec: Pod/client
       run: *many
@@ -219,6 +224,8 @@
       wait: 60s
       expect: *even
       cites: "538b0609b3 bfdb051c61"
+    - {exec: Pod/outside, run: [repeat, "80", get, "${door}"], steps: *sample}
+    - {expect: *balanced, cites: "538b0609b3"}
     - {update: Service/a, with: {spec.externalTrafficPolicy: Local}}
     - exec: Pod/outside
       wait: 60s

@@ -258,13 +258,13 @@
         - {if: size(row.more) == 0, expect: *signs, cites: "d240bcea57 c24e73c09e"}
 
 - id: documented/signing-requests/longest-lifetime
-  then: A kubelet signer gives a request for 68 years the same lifetime as a request that names none.
+  then: A kubelet signer gives a request for 68 years the same lifetime as a request that names none, and honors a short request.
   steps:
     - *nodes
     - each: [client, server]
       let: {row: {role: "${item}", more: []}, request: "${item == 'client' ? client : server}", lifetimes: []}
       steps:
-        - each: [null, 2147483647]
+        - each: [null, 2147483647, 1200]
           let: {seconds: "${item}", name: "${own}-${row.role}-${size(lifetimes)}"}
           steps:
             - create: CertificateSigningRequest/${name}
@@ -281,6 +281,7 @@
                   s.substring(i, i + 2)))))), lifetimes + [t[1] - t[0]])}
         - expect: lifetimes[1] - lifetimes[0] < 600 && lifetimes[0] - lifetimes[1] < 600
           cites: "eebbc6ece6 318a3c49e6"
+        - {expect: "lifetimes[2] >= 1200 && lifetimes[2] <= 1800", cites: "eebbc6ece6 318a3c49e6 f0aa7dbec9"}
 
 - id: documented/signing-requests/kubelet-restrictions
   then: The two kubelet signers fail an approved request with another subject, further usages or forbidden kinds of names.
@@ -330,6 +331,16 @@
     - {<<: *failing, each: [[server, "${requests.nameServer}", []], [server, "${requests.groupServer}", []]], cites: "477309672c"}
     - {<<: *failing, each: [[server, "${requests.mail}", []], [server, "${requests.uri}", []]], cites: "c24e73c09e"}
     - {<<: *failing, each: [[server, "${server}", [client auth]]], cites: "7991f5e843"}
+    - each: [[client, [client auth]], [client, [digital signature]], [server, [server auth]], [server, [digital signature]]]
+      let: {count: "${count + 1}", name: "${own}-${count}", request: "${item[0] == 'client' ? client : server}"}
+      steps:
+        - create: CertificateSigningRequest/${name}
+          with: [*spec, {spec: {signerName: "${signers[item[0]]}", usages: "${item[1]}"}}]
+        - *approve-named
+        - get: CertificateSigningRequest/${name}
+          wait: 60s
+          has: {status.conditions.Failed.status: "True", status.certificate: null}
+          cites: "12b72a353b 7991f5e843"
 
 - id: documented/signing-requests/failures-are-visible
   then: A built-in signer reports an unacceptable request in a condition.

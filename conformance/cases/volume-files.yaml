@@ -279,7 +279,22 @@
         [int(self.output.find(' /v .* - tmpfs .*size=[0-9]+').split('size=')[1]) -
         quantity(node.status.allocatable.memory).asInteger() / 1024]
         .all(difference, difference >= -64 && difference <= 64)
-      cites: "4a21a24f85"
+
+- id: documented/volume-files/memory-volume-follows-the-limit
+  then: A volume in memory without a size is as large as the memory limit of its pod.
+  needs: [nodes, real-containers]
+  leaveAlone: [resources]
+  contradicts: "4a21a24f85"
+  correction: Without a size, a memory-backed volume is as large as the pod's memory limit, or else as the node's allocatable memory.
+  steps:
+    - create: Pod/a
+      with:
+        spec.containers.c: {volumeMounts: [{name: v, mountPath: /v}], resources: {limits: {memory: 64Mi}}}
+        spec.volumes: [{name: v, emptyDir: {medium: Memory}}]
+      expect: "!has(self.spec.overhead) && size(self.spec.containers) == 1 && !has(self.spec.initContainers)"
+      otherwise: admission adds to the memory of pods
+    - *running
+    - {exec: Pod/a, run: [cat, /proc/self/mountinfo], expect: "self.output.matches(' /v .* - tmpfs .*size=65536k')"}
 
 - id: documented/volume-files/read-only-is-per-mount
   then: A read-only mount keeps only its own container from writing, and the pod's status shows each mount with its recursive mode.

@@ -122,20 +122,25 @@
   steps:
     - {create: ServiceAccount/a, from: {}}
     - {create: Secret/opaque, from: {metadata: {annotations: &account {kubernetes.io/service-account.name: a}}}}
-    - each: [used, invalid]
+    - each: [used, stale, invalid]
       create: "Secret/${item}"
       from: {type: kubernetes.io/service-account-token, metadata: {annotations: *account}}
     - {update: ServiceAccount/a, with: {secrets: [{name: invalid}]}}
     - {update: Secret/invalid, with: {metadata.labels: {kubernetes.io/legacy-token-invalid-since: "2020-01-01"}}}
-    - {each: [invalid, used], get: "Secret/${item}", wait: true, expect: "has(self.data.token)", save: used}
+    - {update: Secret/stale, with: {metadata.labels: {kubernetes.io/legacy-token-last-used: "2020-01-01"}}}
+    - {each: [invalid, stale, used], get: "Secret/${item}", wait: true, expect: "has(self.data.token)", save: used}
     - create: Pod/a
       note: the pod decodes the tokens
       with:
-        spec.containers.c.env: "${['used', 'invalid'].map(s, {'name': s, 'valueFrom': {'secretKeyRef': {'name': s, 'key': 'token'}}})}"
+        spec.containers.c.env: >-
+          ${['used', 'stale', 'invalid'].map(s, {'name': s, 'valueFrom': {'secretKeyRef': {'name': s, 'key': 'token'}}})}
     - {get: Pod/a, wait: 60s, has: {status.phase: Running}}
-    - {exec: Pod/a, run: [env, used], save: token}
-    - {create: SelfSubjectReview, wait: true, as: {token: "${token.output.trim()}"}}
-    - get: Secret/used
+    - each: [used, stale]
+      steps:
+        - {exec: Pod/a, run: [env, "${item}"], save: token}
+        - {create: SelfSubjectReview, wait: true, as: {token: "${token.output.trim()}"}}
+    - each: [used, stale]
+      get: Secret/${item}
       wait: true
       expect: >-
         self.metadata.labels['kubernetes.io/legacy-token-last-used'] in
