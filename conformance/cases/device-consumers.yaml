@@ -220,6 +220,8 @@
           status.devices.0.conditions: >-
             ${states.map(t, {'type': t, 'status': states[t], 'reason': 'A', 'message': '', 'lastTransitionTime': now})}
     - {get: Pod/c1, stays: 6s, has: {spec.nodeName: null}, cites: "b096e969ca 3fe765e0b4"}
+    - {let: {states: {Attached: "True"}}, <<: *report}
+    - {get: Pod/c1, stays: 6s, has: {spec.nodeName: null}, cites: "3fe765e0b4"}
     - {let: {states: {Powered: "True", Attached: "True", Broken: "False"}}, <<: *report}
     - {get: Pod/c1, wait: true, has: {spec.nodeName: "${own}"}, cites: "b096e969ca 3fe765e0b4"}
 
@@ -251,6 +253,9 @@
     - get: ResourceClaim/c1
       has: {status.allocation.nodeSelector.nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: ["${own}"]}]}]}
       cites: "67d832ae63 4a311fe319"
+    - {update: "ResourceSlice/${id}", with: {spec.devices.1: {name: b, bindsToNode: false}, spec.pool.generation: 1}}
+    - {let: {want: {}, gets: [b]}, steps: *granted}
+    - {get: ResourceClaim/c2, has: {status.allocation.nodeSelector: null}, cites: "67d832ae63"}
 
 - id: documented/device-consumers/extended-resources
   then: The devices of a class satisfy requests for its extended resource. Of several such classes, the newest counts, then the first name.

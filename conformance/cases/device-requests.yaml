@@ -419,3 +419,9 @@
     - *node
     - {let: {gets: [a], policy: {default: "1", validRange: {min: "1", step: "2"}}}, steps: *ruled}
     - {each: [[1001m, "3"]], steps: *rounds, cites: "04df824699"}
+    - let: {devices: [{name: a, allowMultipleAllocations: true, capacity: {x: {value: 1E, requestPolicy: "${policy}"}}}]}
+      steps: *offer
+    - note: neither thousandths nor floating-point numbers can hold this amount
+      each: [[100P, "100000000000000001"]]
+      steps: *rounds
+      cites: "04df824699"

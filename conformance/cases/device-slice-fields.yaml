@@ -186,7 +186,7 @@
       steps:
         - {status: 200}
         - {with: {spec.devices: [{name: a}]}, invalid: spec, cites: "5389e33a57"}
-        - let: {good: [a-1], bad: [a.b, A, a_b], field: "spec.sharedCounters[0]"}
+        - let: {good: [a-1], bad: [a.b, A, a_b, &tooLong "${lists.range(64).map(i, 'a').join('')}"], field: "spec.sharedCounters[0]"}
           steps:
             - {with: {spec.sharedCounters.0.name: "${item}"}, steps: *values, cites: "286da43106"}
             - {with: {spec.sharedCounters.0.counters: {"${item}": {value: "1"}}}, steps: *values, cites: "06e1282bcc"}
@@ -237,11 +237,11 @@
           with: {spec.devices.0.taints.0.effect: "${item}"}
           steps: *values
           cites: "992a4ccc90 47d1a2542b"
-        - let: {good: [A_b.c, example.com/a], bad: ["", a b, a/b/c, -a]}
+        - let: {good: [A_b.c, example.com/a], bad: ["", a b, a/b/c, -a, *tooLong]}
           with: {spec.devices.0.taints.0.key: "${item}"}
           steps: *values
           cites: "7410843d80"
-        - let: {good: ["", A_b.c], bad: [a b, a/b, -a]}
+        - let: {good: ["", A_b.c], bad: [a b, a/b, -a, *tooLong]}
           with: {spec.devices.0.taints.0.value: "${item}"}
           steps: *values
           cites: "ef3809ba67"

@@ -329,6 +329,8 @@
         - {has: {status.conditions.EvictionInProgress: {status: "False", observedGeneration: 1}}, cites: "7a7a8a465b"}
         - {update: "DeviceTaintRule/${own}", with: {spec.taint.key: k}}
         - {has: {status.conditions.EvictionInProgress: {status: "False", observedGeneration: 2}}}
+        - {update: "DeviceTaintRule/${own}", with: {spec.taint.effect: NoSchedule}}
+        - {has: {status.conditions.EvictionInProgress: {status: "False", observedGeneration: 3}}, cites: "7a7a8a465b"}
         - {update: "DeviceTaintRule/${own}", with: {spec.taint.effect: NoExecute}}
         - {has: {status.conditions.EvictionInProgress.status: "True"}, cites: "7a7a8a465b"}
         - {delete: Pod/c1}

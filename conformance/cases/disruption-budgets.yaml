@@ -146,6 +146,13 @@
         timestamp(e.object.status.disruptedPods['a-0']) < timestamp(before.metadata.creationTimestamp) + duration('2m'))
       cites: "bb8a884e5c 89527e79db"
     - {get: PodDisruptionBudget/a, wait: 3m, has: {status.disruptedPods: null}, cites: "89527e79db"}
+    - note: entries for pods that are not being deleted, of which only the first has timed out
+      update: PodDisruptionBudget/a/status
+      with: {status.disruptedPods: {a-1: "${string(timestamp(before.metadata.creationTimestamp) - duration('1h'))}", a-2: "${future}"}}
+      let: {future: "${string(timestamp(before.metadata.creationTimestamp) + duration('1h'))}"}
+    - {get: PodDisruptionBudget/a, wait: true, stays: 1s, has: {status.disruptedPods: {a-1: null, a-2: "${future}"}}, cites: "89527e79db"}
+    - {delete: Pod/a-2}
+    - {get: PodDisruptionBudget/a, wait: true, has: {status.disruptedPods: null}, cites: "89527e79db"}
 - id: documented/disruption-budgets/drain
   then: A drain evicts pods while the budget allows it. Replacements avoid cordoned nodes, and one that fits nowhere blocks the drain.
   needs: [disruption]
@@ -193,3 +200,19 @@
     - {create: Pod/a, with: {spec.restartPolicy: Never, spec.containers.c: {args: [oom], resources: {limits: {memory: 32Mi}}}}}
     - {get: Pod/a, wait: 60s, has: {status.phase: Failed}}
     - {get: Pod/a, stays: 1s, has: {status.conditions.DisruptionTarget: null}, cites: "4fc8884a1d"}
+
+- id: documented/disruption-budgets/storage-limit-is-no-disruption
+  then: A pod that is evicted for exceeding its limit of ephemeral storage does not get the condition DisruptionTarget.
+  needs: [nodes, real-containers, fast-time]
+  leaveAlone: [resources]
+  steps:
+    - create: Pod/a
+      with:
+        spec: {restartPolicy: Never, volumes: [{name: v, emptyDir: {}}]}
+        spec.containers.c:
+          args: [fill, /v/file, --megabytes=4]
+          resources: {limits: {ephemeral-storage: 2Mi}}
+          volumeMounts: [{name: v, mountPath: /v}]
+    - {get: Pod/a, wait: 240s, expect: "self.status.phase in ['Failed', 'Succeeded']"}
+    - {list: Event, fields: "involvedObject.name=a,reason=Evicted", wait: true, expect: size(self.items) > 0}
+    - {get: Pod/a, stays: 2s, has: {status.conditions.DisruptionTarget: null}, cites: "4fc8884a1d"}

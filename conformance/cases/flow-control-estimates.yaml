@@ -112,7 +112,7 @@
     - each: ["", "?limit=20", "/t0", "?watch=true&timeoutSeconds=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan"]
       let: {query: "${item}"}
       steps: [*measure]
-    - {expect: "measured[0] > 2.0 && measured[2] == 1.0", cites: "239c8be961 96f1afdc5c"}
+    - {expect: "measured[0] > 2.0 && measured[2] == 1.0", cites: "239c8be961 96f1afdc5c 21f3b100eb"}
     - {expect: "measured[0] > 2.0 && measured[0] >= 2.0 * measured[1] - 1.0 && measured[0] <= 2.0 * measured[1]", cites: "205992c1c0"}
     - {expect: "measured[0] > 2.0 && measured[3] == measured[0]", cites: "cecd229d2e"}
 - id: documented/flow-control-estimates/seats-of-watches
@@ -149,4 +149,4 @@
       expect: >-
         self.samples.targets.exists(t, t.value >= 5.0 && self.samples.limits.exists(l, l.labels == t.labels &&
         cel.bind(error, l.value - t.value * self.metrics.fair, error > -0.51 && error < 0.51)))
-      cites: "87ef10ae52"
+      cites: "87ef10ae52 2bc3144416"

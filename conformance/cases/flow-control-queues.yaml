@@ -311,7 +311,7 @@
         limit: apiserver_flowcontrol_current_limit_seats{priority_level="${who}"}
       steps:
         - {expect: self.metrics.fair >= 1.0, otherwise: the API server has no seats to spare}
-        - {wait: 60s, expect: "size(self.samples.limit) == 1 && self.metrics.limit < double(seats)", cites: "1a910b22ac"}
+        - {wait: 60s, expect: "size(self.samples.limit) == 1 && self.metrics.limit < double(seats)", cites: "1a910b22ac d777df68e2"}
     - {<<: *long, let: {}, background: "${seats * 5}", save: holder}
     - wait: 24s
       stays: 1s
@@ -358,6 +358,16 @@
       has: {}
       expect: self.samples.all.all(s, s.labels.reason in ['queue-full', 'concurrency-limit', 'time-out', 'cancelled'])
       cites: "5881be65ce"
+    - request: GET /metrics
+      accept: text/plain
+      metrics:
+        lengths: apiserver_flowcontrol_request_queue_length_after_enqueue_sum{${labels}}
+        enqueued: apiserver_flowcontrol_request_queue_length_after_enqueue_count{${labels}}
+        waited: apiserver_flowcontrol_request_wait_duration_seconds_sum{${labels}}
+      wait: 10s
+      steps:
+        - {expect: self.metrics.lengths == self.metrics.enqueued + 1.0, note: one request was second, cites: "7565c87d76 194c54e684"}
+        - {expect: self.metrics.waited > 2.0 && self.metrics.waited < 70.0, note: two requests timed out, cites: "a7857b209c"}
 - id: documented/flow-control-queues/cancelled-requests
   then: A queued request that its client cancels is counted as a timeout, and as if it had begun to execute.
   needs: [disruption]

@@ -72,6 +72,35 @@
         - {each: [create-file], cites: "4c9200c289"}
     - {exec: Pod/a, run: [files, /v/parent], has: {output: "/v/parent: none\n"}, cites: "7e100f92a1"}
 
+- id: documented/host-volumes/special-files
+  then: A pod starts with a socket and a character device that exist, and does not if a socket or a device is missing.
+  needs: [nodes, real-containers]
+  leaveAlone: [security]
+  steps:
+    - <<: *first
+      steps: [{with: {spec.containers.c: {args: [relay, --socket=/v/socket], stdin: true}}}]
+    - *running
+    - {exec: Pod/a, run: [files, /v/socket], wait: true, expect: "self.output.contains('mode 14')"}
+    - each: [Socket, CharDevice, BlockDevice]
+      create: Pod/${item.lowerAscii()}
+      with:
+        spec: {nodeName: "${pod.spec.nodeName}", volumes: [{name: v, hostPath: {path: "/tmp/${own}/none", type: "${item}"}}]}
+        spec.containers.c.volumeMounts: [{name: v, mountPath: /v}]
+    - create: Pod/control
+      with:
+        spec.nodeName: ${pod.spec.nodeName}
+        spec.volumes:
+          - {name: socket, hostPath: {path: "/tmp/${own}/socket", type: Socket}}
+          - {name: device, hostPath: {path: /dev/null, type: CharDevice}}
+        spec.containers.c.volumeMounts: [{name: socket, mountPath: /socket}, {name: device, mountPath: /device}]
+    - {get: Pod/control, wait: 60s, stays: 3s, has: {status.phase: Running}, cites: "34914b1a08 a5ad2b3016 877ef7bec3 d872b731f9"}
+    - get: Pod/${item}
+      expect: self.status.phase in ['Pending', 'Failed']
+      steps:
+        - {each: [socket], cites: "34914b1a08 a5ad2b3016"}
+        - {each: [chardevice], cites: "877ef7bec3 d872b731f9"}
+        - {each: [blockdevice], cites: "76bf6a6bbf 5fb910a14b"}
+
 - id: documented/host-volumes/data-outlives-pods-claims-and-volumes
   then: The data of a retained hostPath PersistentVolume outlasts its pod, its claim and the volume, and a new volume finds it.
   needs: [nodes, real-containers]

@@ -9,7 +9,6 @@
         - each: [["example.invalid/a:latest", Always], ["example.invalid/a:1", IfNotPresent]]
           with: {spec.template.spec.volumes.v.image.reference: "${item[0]}"}
           has: {spec.template.spec.volumes.v.image.pullPolicy: "${item[1]}"}
-          cites: "d87ad150f9 4b110a8acc"
         - with: {spec.template.spec.volumes.v.image.pullPolicy: "${item}"}
           cites: "df7bd0722f"
           steps:
@@ -30,6 +29,17 @@
       steps:
         - {with: {spec.template.spec.volumes: [{name: v, image: {reference: "example.invalid/a:1"}}]}, has: {metadata.name: a}}
         - {with: {spec.template.spec.volumes: [{name: v, image: {}}]}, invalid: spec.template.spec.volumes}
+
+- id: documented/image-volumes/pull-policy-without-tag
+  then: An image volume whose reference has no tag gets the pull policy Always.
+  since: "1.35"
+  contradicts: "d87ad150f9 4b110a8acc"
+  correction: The default is Always if the tag is latest, or if the reference has neither a tag nor a digest. Otherwise, it is IfNotPresent.
+  steps:
+    - create: Deployment/a
+      dry: true
+      with: {spec.template.spec.volumes: [{name: v, image: {reference: example.invalid/a}}]}
+      has: {spec.template.spec.volumes.v.image.pullPolicy: Always}
 
 - id: documented/image-volumes/shows-the-image
   then: An image volume shows the files that a container of the same image has, also through a subPath, and fsGroup does not change them.

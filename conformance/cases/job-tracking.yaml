@@ -352,7 +352,15 @@
           spec.template.spec: {automountServiceAccountToken: false, volumes: [{name: v, emptyDir: {}}]}
           spec.template.spec.containers.c: {env: [{name: A, value: a}], volumeMounts: [{name: v, mountPath: /v}]}
     - {list: Pod, wait: true, save: pods, expect: "size(self.items) == 3"}
-    - {expect: "pods.items.all(p, p.spec == pods.items[0].spec)", cites: "b82ed3ee4a ef59a89b18"}
+    - {expect: "pods.items.all(p, p.spec == pods.items[0].spec)", cites: "ef59a89b18"}
+- id: documented/job-tracking/indexed-pods-differ
+  then: The pods of an indexed Job have different host names in their specs.
+  contradicts: "b82ed3ee4a"
+  correction: The pods of a Job have the same spec, except that each pod of an indexed Job has its index in its host name.
+  steps:
+    - {create: Job/a, with: [*idle, {spec: {completionMode: Indexed, completions: 2, parallelism: 2}}]}
+    - {list: Pod, wait: true, expect: "self.items.map(p, p.spec.hostname).sort() == ['a-0', 'a-1']"}
+
 - id: documented/job-tracking/logs-of-completed-pod
   then: The log of a pod can be read after its Job has completed.
   needs: [real-containers]

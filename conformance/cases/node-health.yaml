@@ -87,6 +87,12 @@
       stays: 2s
       has: {items: [{metadata: {uid: "${daemons.items[0].metadata.uid}", deletionTimestamp: null}}]}
       cites: "9491434492"
+    - note: the tolerations do not expire later
+      each: [not-ready, unreachable]
+      expect: >-
+        cel.bind(matching, daemons.items[0].spec.tolerations.filter(t, t.?key.orValue('') == 'node.kubernetes.io/' + item),
+        size(matching) > 0 && matching.all(t, !has(t.tolerationSeconds)))
+      cites: "9491434492"
 
 - id: documented/node-health/daemon-tolerations
   then: The pods of a DaemonSet go to a node under pressure, and to one without a network only if they use that of the host.
@@ -234,15 +240,21 @@
         from: *machine
         with:
           metadata.labels: {topology.kubernetes.io/zone: "${own}"}
-          status.conditions.Ready.status: "${item == 'last' ? 'True' : item == 'b' ? 'Unknown' : 'False'}"
-      each: [last, a, b, c]
+          status.conditions.Ready.status: "${item == 'last' || item.startsWith('well') ? 'True' : item == 'b' ? 'Unknown' : 'False'}"
+      each: [last, well1, well2, a, b, c, d]
     - {sleep: 12s, note: the controller assesses the zone}
     - &heartbeat {update: "Node/${own}-last/status", with: {status.conditions.Ready.lastHeartbeatTime: "${now}"}}
-    - {<<: *zoned, each: [late]}
-    - get: Node/${own}-late
-      stays: 22s
-      expect: "self.spec.taints.all(t, t.effect != 'NoExecute')"
-      cites: "b248ee0679 f620e6fb77 4773ce4e20"
+    - {<<: *heartbeat, each: [well1, well2], update: "Node/${own}-${item}/status"}
+    - {<<: *zoned, each: [late, well3], note: "five of nine nodes are unhealthy, which is just above the threshold"}
+    - list: Node
+      labels: kubeproof.test/case=${own}
+      let: {evicting: "items.filter(n, n.spec.taints.exists(t, t.effect == 'NoExecute')).map(n, n.metadata.name)"}
+      steps:
+        - {save: assessed}
+        - stays: 22s
+          expect: self.${evicting} == assessed.${evicting} && !(own + '-late' in self.${evicting})
+          cites: "b248ee0679 f620e6fb77 4773ce4e20"
+    - {each: [d, well1, well2, well3], delete: "Node/${own}-${item}"}
     - {<<: *heartbeat, with: {status.conditions.Ready: {status: "False", lastHeartbeatTime: "${now}"}}}
     - each: [late, last]
       get: Node/${own}-${item}
@@ -267,7 +279,6 @@
     - get: "Node/${own}"
       wait: true
       expect: "self.spec.taints.exists(t, t.key == 'node.kubernetes.io/unschedulable')"
-      cites: "fd19669078"
     - {create: Pod/a, with: {spec: {nodeName: "${own}", terminationGracePeriodSeconds: 0}}}
     - {get: Pod/a, stays: 2s, has: {spec.nodeName: "${own}", metadata.deletionTimestamp: null}, cites: "5c67357a2f"}
 

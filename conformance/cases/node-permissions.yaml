@@ -71,6 +71,22 @@
         - {each: [nodes], cites: "0193119a31 0a7b02cb81"}
         - {each: [pods], cites: "7080832825 0a7b02cb81"}
         - {each: [secrets, configmaps, persistentvolumeclaims, persistentvolumes], cites: "c28f1cac0a"}
+    - each: [[nodes, metadata.name], [pods, spec.nodeName]]
+      let: {resource: "${item[0]}", field: "${item[1]}"}
+      create: SubjectAccessReview
+      from: *review
+      cites: "0a7b02cb81"
+      steps:
+        - each: [list, watch]
+          let: {verb: "${item}"}
+          with: {spec.resourceAttributes: {verb: "${verb}", resource: "${resource}"}}
+          steps:
+            - {has: {status.allowed: false}}
+            - each: ["${own}", "${own}-other"]
+              with:
+                spec.resourceAttributes.name: "${resource == 'nodes' ? item : ''}"
+                spec.resourceAttributes.fieldSelector.requirements: [{key: "${field}", operator: In, values: ["${item}"]}]
+              has: {status.allowed: "${item == own}"}
 
 - id: documented/node-permissions/resource-slices
   then: A kubelet may read a ResourceSlice only if the slice names its node.

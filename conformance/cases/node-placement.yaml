@@ -436,4 +436,4 @@
         spec: ${pinned}
         spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution:
           - {weight: 100, preference: {matchExpressions: [{key: side, operator: Exists}]}}
-    - {each: "${lists.range(6)}", get: "Pod/p${item}", wait: true, has: {spec.nodeName: "${own}-b"}, cites: "2a88fdcfc6"}
+    - {each: "${lists.range(6)}", get: "Pod/p${item}", wait: true, has: {spec.nodeName: "${own}-b"}}

@@ -225,8 +225,15 @@
       dry: true
       steps:
         - {with: {metadata.name: a}, status: 200}
-        - {with: {metadata.name: a, spec: null}, invalid: spec, cites: "279abef736 08fb9cf017 613fdac428"}
-        - {with: {metadata.labels.a: b}, invalid: metadata.name, cites: "08fb9cf017"}
+        - {with: {metadata.name: a, spec: null}, invalid: spec}
+        - {with: {metadata.labels.a: b}, invalid: metadata.name}
+- id: documented/object-metadata/optional-spec
+  then: Objects of several kinds that have a spec can be created without one.
+  contradicts: "279abef736 08fb9cf017 613fdac428"
+  correction: A spec is needed only if it has required fields, as for workloads. A Namespace, a ResourceQuota or a Lease needs just a name.
+  steps:
+    - {each: [Namespace, ResourceQuota, Lease], create: "${item}/${own}", dry: true, from: {}, status: 200}
+
 - id: documented/object-metadata/conditions
   then: A standard condition needs a well-formed type, one of three statuses and a reason, and its message may be empty.
   steps:

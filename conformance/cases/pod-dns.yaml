@@ -80,6 +80,33 @@
     - {get: Pod/a, wait: 120s, has: *ready}
     - {exec: Pod/a, run: *resolver, expect: "self.output.contains('ndots:7')"}
 
+- id: documented/pod-dns/default-policy
+  then: A pod with the policy Default has the name servers of the file that its kubelet is configured with.
+  bundled: does not show its file of DNS settings at /configz
+  needs: [real-containers]
+  leaveAlone: [security]
+  steps:
+    - {create: Pod/a, with: {spec.dnsPolicy: Default}}
+    - {get: Pod/a, wait: 120s, has: *ready, save: a}
+    - request: GET /api/v1/nodes/${a.spec.nodeName}/proxy/configz
+      expect: self.body.kubeletconfig.resolvConf != ''
+      save: config
+      otherwise: the kubelet does not show its file of DNS settings
+    - create: Pod/b
+      with:
+        spec: {nodeName: "${a.spec.nodeName}", volumes: [{name: v, hostPath: {path: "${config.body.kubeletconfig.resolvConf}", type: File}}]}
+        spec.containers.c.volumeMounts: [{name: v, mountPath: /v, readOnly: true}]
+    - {get: Pod/b, wait: 60s, has: *ready, otherwise: a pod cannot mount that file}
+    - let: {listed: "output.findAll(r'(?m)^nameserver\\s+\\S+').map(l, l.substring(10).trim()).distinct()"}
+    - {exec: Pod/b, run: [cat, /v], save: node, expect: "size(self.${listed}) <= 3", otherwise: the file has more servers than a pod gets}
+    - exec: Pod/a
+      run: *resolver
+      note: a runtime may replace empty settings with those of its machine, but not with those of the cluster
+      expect: >-
+        self.${listed} == node.${listed} ||
+        node.${listed} == [] && !sets.intersects(self.${listed}, config.body.kubeletconfig.?clusterDNS.orValue([]))
+      cites: "a95ae52f45"
+
 - id: documented/pod-dns/host-names
   then: A pod's host name is its name or its hostname field. It has a domain only with a subdomain, which setHostnameAsFQDN then includes.
   needs: [real-containers]
@@ -183,6 +210,7 @@
   steps:
     - {create: "Namespace/${own}"}
     - {create: Service/data, in: "${own}", save: other}
+    - {create: "Service/${own}-only", in: "${own}", save: only}
     - {create: Service/data, save: here}
     - *base
     - exec: Pod/a
@@ -194,6 +222,8 @@
         - each: ["data.${suffix.replace(ns, own)}.", "data.${own}"]
           has: {output: "${item}: ${other.spec.clusterIP}\n"}
           cites: "76e20e9e52 7449cf41bf"
+        - {each: ["${own}-only.${own}"], has: {output: "${item}: ${only.spec.clusterIP}\n"}}
+        - {each: ["${own}-only"], expect: "!self.output.contains(only.spec.clusterIP)", cites: "91d38d4731"}
 
 - id: documented/pod-dns/pod-records
   then: A pod has a record of its own only with a hostname, and only while it is ready unless its Service publishes unready addresses.

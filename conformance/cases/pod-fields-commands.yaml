@@ -97,7 +97,7 @@
         - {each: [secret-key, secret-name], cites: "611ee2ce6c"}
 
 - id: documented/pod-fields-commands/downward-variables
-  then: Variables can hold each of the listed fields of the pod and resources of the container, but no other resource.
+  then: Variables can hold each of the listed fields of the pod and resources of the container, but no extended resource.
   needs: [real-containers]
   leaveAlone: [resources]
   steps:
@@ -130,12 +130,22 @@
         self.output.trim().split('\n') == ['a', ns, 'label', 'annotation', a.spec.nodeName, 'default', a.status.hostIP,
         a.status.podIP, a.status.podIPs.map(p, p.ip).join(',')]
       cites: "6d7b3e105d"
-    - {exec: Pod/a, run: [env, J, K, L, M, O, P], has: {output: "10\n500\n16\n64\n20\n40\n"}, cites: "98124b032c"}
+    - {exec: Pod/a, run: [env, J, K, L, M, O, P], has: {output: "10\n500\n16\n64\n20\n40\n"}}
     - create: Pod/b
       dry: true
       with: {spec.containers.c.env: [{name: A, valueFrom: {resourceFieldRef: {resource: limits.example.com/device}}}]}
       invalid: spec.containers[0].env
-      cites: "98124b032c"
+
+- id: documented/pod-fields-commands/huge-page-variables
+  then: A variable can also refer to the request or the limit of huge pages.
+  contradicts: "98124b032c"
+  correction: The requests and limits of cpu, memory, ephemeral-storage and huge pages, such as limits.hugepages-2Mi, are supported.
+  steps:
+    - each: [requests, limits]
+      create: Pod/a
+      dry: true
+      with: {spec.containers.c.env: [{name: A, valueFrom: {resourceFieldRef: {resource: "${item}.hugepages-2Mi"}}}]}
+      status: 200
 
 - id: documented/pod-fields-commands/ephemeral-environment
   then: An ephemeral container gets its variables, mounts and working directory, and is not restarted when it exits.
@@ -276,6 +286,17 @@
       has: {status.ephemeralContainerStatuses.good.state.terminated: *good, status.ephemeralContainerStatuses.bad.state.terminated: *bad}
       cites: "13936b6b3c 80972b1e1c 11bf45c2cb"
     - {let: {all: "${a.status.ephemeralContainerStatuses}"}, expect: *cut, cites: "3f658d5d30 1250af4037"}
+    - update: Pod/a/ephemeralcontainers
+      note: these come last, because each further container lowers the limit of all messages
+      with:
+        spec.ephemeralContainers.4: {name: passes, image: test, args: [echo, a], terminationMessagePolicy: FallbackToLogsOnError}
+        spec.ephemeralContainers.5: {name: tells, image: test, args: [tell, files, /absent], terminationMessagePolicy: FallbackToLogsOnError}
+    - get: Pod/a
+      wait: 120s
+      has:
+        status.ephemeralContainerStatuses.passes.state.terminated: {exitCode: 0, message: null}
+        status.ephemeralContainerStatuses.tells.state.terminated: *bad
+      cites: "3f658d5d30"
 
 - id: documented/pod-fields-commands/termination-message-limits
   then: A termination message is cut at 4096 bytes, also that of an ephemeral container.

@@ -167,9 +167,28 @@
         self.status.containerStatuses.filter(s, s.name in ['c', 'd']).map(s,
         timestamp(s.state.terminated.finishedAt) - timestamp(deleted.metadata.deletionTimestamp))
         .all(late, late >= duration('-3s') && late < duration('24s'))
-      cites: "0d4328b1da f8bdb0375e e984f41dd8 5fc169f6fa"
+      cites: "f8bdb0375e e984f41dd8 5fc169f6fa"
     - {update: Pod/a, with: {metadata.finalizers: null}}
     - {get: Pod/a, wait: 60s, status: 404}
+
+- id: documented/pod-fields-lifecycle/pre-stop-uses-up-the-grace-period
+  then: The time that a preStop hook takes is deducted from the grace period.
+  needs: [real-containers, fast-time]
+  steps:
+    - create: Pod/a
+      with:
+        metadata.finalizers: [kubeproof.test/hold]
+        spec.terminationGracePeriodSeconds: 35
+        spec.containers.c: {args: [stubborn], lifecycle: {preStop: {exec: {command: [/testpod, sleep, "30"]}}}}
+    - *ready
+    - {delete: Pod/a, save: deleted}
+    - {get: Pod/a, wait: 120s, has: {status.containerStatuses.c.state.terminated.exitCode: 137}, save: ended}
+    - {update: Pod/a, with: {metadata.finalizers: null}}
+    - note: a period that began after the hook would end 30 seconds late
+      expect: >-
+        ended.status.containerStatuses.exists(s, s.name == 'c' &&
+        timestamp(s.state.terminated.finishedAt) - timestamp(deleted.metadata.deletionTimestamp) < duration('24s'))
+      cites: "0d4328b1da"
 
 - id: documented/pod-fields-lifecycle/shorter-grace-period
   then: A request to delete a pod can shorten its grace period.
@@ -251,7 +270,7 @@
     - {exec: Pod/a, run: [write, /v/exit, go]}
     - get: Pod/a
       wait: 120s
-      expect: self.status.initContainerStatuses.exists(s, s.name == 'exits' && s.restartCount > 0)
+      expect: self.status.initContainerStatuses.exists(s, s.name == 'exits' && s.restartCount > 1)
       cites: "48956c5cc7"
     - {exec: Pod/a, run: [write, /v/go, go]}
     - get: Pod/a
