@@ -294,9 +294,15 @@
         - {with: {"spec.resourceAttributes.${item}.rawSelector": "a b ("}, expect: [self.status.allowed, has(self.status.evaluationError)]}
 
 - id: documented/access-reviews/post-to-a-path
-  then: A POST to a path outside the resource API is authorized with the verb post.
+  then: A request for a path outside the resource API is authorized with its method in lower case, such as post.
   steps:
     - {create: "ClusterRole/${own}", with: {rules: [{verbs: [post], nonResourceURLs: ["/${own}"]}]}}
     - *dangling
     - {request: "POST /${own}", as: {user: "${own}"}, wait: true, status: 404, cites: "ca2615ab29"}
     - {request: "GET /${own}", as: {user: "${own}"}, status: 403, cites: "ca2615ab29"}
+    - each: [PUT, PATCH, DELETE]
+      cites: "ca2615ab29"
+      steps:
+        - {request: "${item} /${own}", as: {user: "${own}"}, wait: true, status: 403}
+        - {update: "ClusterRole/${own}", with: {rules.0.verbs: ["${item.lowerAscii()}"]}, status: 200}
+        - {request: "${item} /${own}", as: {user: "${own}"}, wait: true, status: 404}

@@ -2,8 +2,7 @@
   then: The wildcards of a webhook's rule match resources of several groups and versions, and subresources only where they name them.
   needs: [nodes]
   steps:
-    - with: {metadata.labels: {kubeproof.test/scope: "${ns}"}}
-      steps:
+    - steps:
         - {create: Service/a, with: {spec.selector: null, spec.clusterIP: None}}
         - {create: Deployment/a, with: {spec.replicas: 0}}
         - create: HorizontalPodAutoscaler/a
@@ -16,10 +15,10 @@
         webhooks:
           - name: a.example.com
             clientConfig: ${hook.clientConfig}
-            rules: [{operations: [UPDATE], apiGroups: ["*"], apiVersions: ["*"], resources: ["*/*"]}]
+            rules: [{operations: [UPDATE], apiGroups: ["*"], apiVersions: ["*"], resources: ["*/*"], scope: Namespaced}]
             matchPolicy: Exact
             namespaceSelector: &here {matchLabels: {kubernetes.io/metadata.name: "${ns}"}}
-            objectSelector: {matchLabels: {kubeproof.test/scope: "${ns}"}}
+            matchConditions: [{name: trial, expression: request.dryRun}]
             sideEffects: None
             admissionReviewVersions: [v1]
     - let:
@@ -37,6 +36,7 @@
           wait: true
           expect: &called "'warning' in self.headers && self.headers.warning.contains('was-called')"
         - &status {each: "${paths}", request: "PATCH ${item}/status?dryRun=All", wait: true, expect: *called}
+        - {request: "PATCH ${paths[1]}/scale?dryRun=All", wait: true, expect: *called}
     - {update: "ValidatingWebhookConfiguration/${own}", with: {webhooks.0.rules.0.resources: ["*"]}}
     - body: {metadata: {annotations: {a: b}}}
       type: application/merge-patch+json
@@ -50,6 +50,7 @@
       cites: "fb21a80bc6"
       steps:
         - {<<: *object, expect: *skipped}
+        - {request: "PATCH ${paths[1]}/scale?dryRun=All", wait: true, expect: *skipped}
         - *status
 - id: documented/admission-scope/rejection-is-immediate
   then: After a mutating webhook rejects a request, no later webhook is called. A rejection in either phase stores nothing.

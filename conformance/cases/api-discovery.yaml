@@ -160,13 +160,16 @@
           wait: true
           expect: self.text.contains('[+]ping excluded') && self.text.contains('[+]etcd ok')
           cites: "8b8929981f"
-    - {request: "GET /livez?verbose", accept: "*/*", wait: true}
-    - each: ${self.text.split('\n').filter(l, l.startsWith('[+]')).map(l, l.substring(3).split(' ')[0])}
-      request: GET /livez/${item}
+    - each: [livez, readyz]
+      let: {endpoint: "${item}"}
       accept: "*/*"
       wait: true
-      has: {text: ok}
-      cites: "52d582d1f1"
+      steps:
+        - {request: "GET /${endpoint}?verbose"}
+        - each: ${self.text.split('\n').filter(l, l.startsWith('[+]')).map(l, l.substring(3).split(' ')[0])}
+          request: GET /${endpoint}/${item}
+          has: {text: ok}
+          cites: "52d582d1f1"
 - id: documented/api-discovery/component-conditions
   then: The only condition of a component is whether it is healthy.
   steps:
@@ -220,6 +223,9 @@
     - let:
         paths: ${self.body.paths.map(p, p)}
         kinds: ${self.body.definitions.map(d, d)}
+    - {request: GET /openapi/v3, save: index}
+    - accept: application/json;v=v2;g=apidiscovery.k8s.io;as=APIGroupDiscoveryList
+      steps: [{request: GET /api, save: core}, {request: GET /apis, save: named}]
     - each: >-
         ${['api/v1'] + ['apps/v1', 'autoscaling/v1', 'autoscaling/v2', 'batch/v1', 'policy/v1'].map(g, 'apis/' + g) +
         ['admissionregistration', 'apiextensions', 'apiregistration', 'authentication', 'authorization', 'certificates', 'coordination',
@@ -237,6 +243,12 @@
             - cel.bind(here, paths.filter(p, p.startsWith('/' + group + '/')), ends.all(e, here.exists(p, p.endsWith(e))))
             - main.all(r, self.body.components.schemas.exists(d, d.endsWith('.' + r.kind) && d in kinds))
           cites: "262ff9dd3c 4dc0efdd89"
+        - {expect: group in index.body.paths, cites: "24af57097b"}
+        - expect: >-
+            (core.body.items + named.body.items).exists(g, g.versions.exists(v,
+            group == (g.metadata.?name.orValue('') == '' ? 'api' : 'apis/' + g.metadata.name) + '/' + v.version &&
+            main.all(r, v.resources.exists(each, each.resource == r.name))))
+          cites: "762a84b6f5"
         - each: ${main}
           cites: "4971f21ada"
           steps:

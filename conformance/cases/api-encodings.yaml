@@ -37,6 +37,30 @@
       accept: application/vnd.kubernetes.protobuf;v=v2;g=apidiscovery.k8s.io;as=APIGroupDiscoveryList
       has: {body: null}
       expect: self.headers['content-type'].startsWith('application/vnd.kubernetes.protobuf') && self.text.startsWith('k8s')
+    - note: others may change the groups between two requests
+      let: {current: false}
+      accept: application/json;v=v2;g=apidiscovery.k8s.io;as=APIGroupDiscoveryList
+      steps:
+        - each: ${lists.range(20)}
+          if: "!current"
+          steps:
+            - {request: GET /apis, save: first}
+            - {request: GET /apis, headers: {if-none-match: "${first.headers.etag}"}, background: 1, save: again}
+            - {wait: true, expect: "again[0].order > 0"}
+            - {let: {current: "${again[0].status == 304}"}}
+        - {expect: current, cites: "1461201182"}
+    - {create: CustomResourceDefinition}
+    - <<: *discovery
+      request: GET /apis
+      headers: {if-none-match: "${first.headers.etag}"}
+      save: second
+      wait: true
+      status: 200
+      expect: self.text.contains(own) && self.headers.etag != first.headers.etag
+    - <<: *discovery
+      request: GET /apis
+      accept: application/vnd.kubernetes.protobuf;v=v2;g=apidiscovery.k8s.io;as=APIGroupDiscoveryList
+      expect: self.headers['content-type'].startsWith('application/vnd.kubernetes.protobuf') && self.text.startsWith('k8s')
 - id: documented/api-encodings/protobuf-bodies
   then: A Protobuf body of a POST or a PUT is accepted only with its own media type.
   steps:

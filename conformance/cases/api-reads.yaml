@@ -98,9 +98,8 @@
     - {create: Lease/a}
     - {create: Lease/b}
     - {patch: Lease/a, body: {spec: {holderIdentity: x}}, save: last}
-    - each: ["", "&resourceVersion=0"]
-      request: GET ${leases}?watch=true&timeoutSeconds=1${item}
-      wait: true
+    - request: GET ${leases}?watch=true&timeoutSeconds=2${item}
+      steps: [{each: [""], note: the most recent state needs no second try}, {each: ["&resourceVersion=0"], wait: true}]
       expect: self.text.findAll('ADDED|MODIFIED|DELETED') == ['ADDED', 'ADDED'] && self.text.contains('"holderIdentity":"x"')
       cites: "e2e427ec31 ef203c93d0 6f18290b6c"
     - request: GET ${leases}?watch=true&timeoutSeconds=1&resourceVersion=${last.metadata.resourceVersion}

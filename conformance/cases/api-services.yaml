@@ -63,7 +63,7 @@
     - get: ConfigMap/extension-apiserver-authentication
       in: kube-system
       steps:
-        - expect: ["'requestheader-client-ca-file' in self.data", "'requestheader-allowed-names' in self.data"]
+        - expect: ["self.data['requestheader-client-ca-file'].contains('-----BEGIN CERTIFICATE-----')", "'requestheader-allowed-names' in self.data"]
           cites: "22555f5a0f"
         - expect: "['username-headers', 'group-headers', 'extra-headers-prefix'].all(k, 'requestheader-' + k in self.data)"
           cites: "3336cd6454"

@@ -249,13 +249,15 @@
   then: A request is authenticated, then authorized, and only a write is then admitted.
   steps:
     - {create: Lease/a}
-    - {<<: *policy, with: {spec.validations: [{expression: "false"}]}}
+    - {<<: *policy, with: {spec.validations: [{expression: "!request.dryRun"}], spec.matchConstraints.resourceRules.0.operations: ["*"]}}
     - *binding
     - dry: true
       cites: "8be27cae54 b0fd99aaba"
       steps:
         - {create: Lease/b, wait: true, status: 422}
         - {update: Lease/a, with: {spec.holderIdentity: x}, wait: true, status: 422}
+        - {patch: Lease/a, body: {spec: {holderIdentity: x}}, wait: true, status: 422}
+        - {request: "DELETE /apis/coordination.k8s.io/v1/namespaces/${ns}/leases/a?dryRun=All", dry: false, wait: true, status: 422}
         - {get: Lease/a, status: 200}
         - {create: Lease/b, as: {user: "${own}"}, status: 403}
         - {create: Lease/b, as: {token: "${own}"}, status: 401}

@@ -21,6 +21,9 @@
           - name: memory
             metric: {type: Resource, resource: {name: memory, target: {type: AverageValue, averageValue: 100Mi}}}
             pods: [{c: 1m, memory: 300Mi}]
+          - name: memory-part
+            metric: {type: ContainerResource, containerResource: {name: memory, container: c, target: *sixty}}
+            pods: [{c: 1m, memory: 18Mi}]
           - name: part
             metric: &part {type: ContainerResource, containerResource: {name: cpu, container: c, target: *sixty}}
             pods: [{c: 8m, d: 1m}, {c: 16m, d: 1m}]
@@ -145,6 +148,10 @@
       has: {status.currentMetrics.0.resource.name: memory}
       expect: quantity(self.status.currentMetrics[0].resource.current.averageValue).compareTo(quantity('300Mi')) == 0
       cites: "3841131e10 626a533705"
+    - get: HorizontalPodAutoscaler/memory-part
+      wait: 60s
+      has: {status.currentMetrics.0.containerResource: {name: memory, container: c, current: {averageUtilization: 180}}}
+      cites: "aeb44bbc9b 3f9a393cfc 93dba8a1c5"
 
 - id: documented/autoscaler-metrics/version-1
   then: An autoscaler of version 1 scales on the mean utilization of the CPU, with or without a target, and keeps to its minimum.

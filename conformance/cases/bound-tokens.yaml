@@ -335,3 +335,15 @@
       in: kube-system
       expect: timestamp(self.data.since + 'T00:00:00Z') < timestamp(now) + duration('1h')
       cites: "6967424e95 f6af4b74e1"
+- id: documented/bound-tokens/valid-during-the-grace-period
+  then: The minute for which the token of a deleted pod stays valid begins at the end of its grace period, and not at the request.
+  needs: [nodes, fast-time]
+  steps:
+    - {create: Pod/a, with: {spec.terminationGracePeriodSeconds: 90, spec.containers.c.args: [stubborn]}}
+    - *ready
+    - {let: {kind: Pod, name: a}, steps: [*request]}
+    - {sleep: 2s, note: until the program ignores SIGTERM}
+    - {delete: Pod/a}
+    - {sleep: 65s}
+    - {<<: *accepted, cites: "551bd01490"}
+    - {get: Pod/a, wait: 90s, status: 404}

@@ -149,6 +149,12 @@
         facts:
           named: ["format.named('dns1123Label').value().validate('A').hasValue() && !format.named('other').hasValue()",
                   "!format.named('dns1123Label').value().validate('a').hasValue() && format.dns1123Label().validate('A').hasValue()"]
+          every: >-
+            ${[['dns1123Label', '1a', 'a.b'], ['dns1123Subdomain', 'a.b', 'a-'], ['dns1035Label', 'a1', '1a'], ['qualifiedName', 'a/B', ''],
+            ['dns1123LabelPrefix', '1a-', 'a.b-'], ['dns1123SubdomainPrefix', 'a.b-', 'A-b'], ['dns1035LabelPrefix', 'ab-', '1a-'],
+            ['labelValue', '', 'a/b'], ['uri', '/a', 'a'], ['uuid', '123e4567-e89b-12d3-a456-426614174000', 'a'], ['byte', 'YQ==', '!'],
+            ['date', '2020-02-03', '2020-13-03'], ['datetime', '2020-02-03T04:05:06Z', '2020-02-03']].map(f,
+            '[format.%s(), format.named("%s").value()].all(f, !f.validate("%s").hasValue() && f.validate("%s").hasValue())'.format([f[0]] + f))}
           subdomain: ["!format.dns1123Subdomain().validate('a.b-c').hasValue() && format.dns1123Subdomain().validate('a.b-').hasValue()"]
           qualified: ["!format.qualifiedName().validate('a.b/C_d').hasValue() && format.qualifiedName().validate('a/b/c').hasValue()"]
           prefix:
@@ -163,6 +169,7 @@
     - <<: *check
       steps:
         - {with: {data.fact: named}, cites: "7947ba27f3 79fefebad6"}
+        - {with: {data.fact: every}, cites: "7947ba27f3 79fefebad6"}
         - {with: {data.fact: subdomain}, cites: "c8b4b6906a 7947ba27f3"}
         - {with: {data.fact: qualified}, cites: "7102ee24e9"}
         - {with: {data.fact: prefix}, cites: "cc71348ee0"}

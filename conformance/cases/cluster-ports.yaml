@@ -43,8 +43,8 @@
       has: {exitCode: 0}
       steps: [{each: ["10259"], cites: "c672bca93d"}, {each: ["10257"], cites: "66caffd86a"}]
     - {request: "GET /api/v1/nodes/${node}/proxy/configz", save: kubelet, otherwise: the kubelet does not show its configuration}
-    - if: kubelet.body.kubeletconfig.port == 10250
-      request: GET /api/v1/nodes/${node}:10250/proxy/pods
+    - {expect: kubelet.body.kubeletconfig.port == 10250, otherwise: the kubelet is configured with another port}
+    - request: GET /api/v1/nodes/${node}:10250/proxy/pods
       expect: self.body.items.exists(p, p.metadata.namespace == ns)
       cites: "3045a8c65b"
 

@@ -37,9 +37,9 @@
     - create: Pod/waiting
       with: {spec.schedulerName: "${own}", spec.containers.c.resources: {requests: {cpu: "0"}, limits: {cpu: 500m}}}
       save: waiting
-    - each: [[succeeded, "0"], [failed, "1"]]
+    - each: [[succeeded, "0", Never], [failed, "1", Never], [done, "0", OnFailure]]
       create: Pod/${item[0]}
-      with: {spec.restartPolicy: Never, spec.containers.c: {args: [exit, "${item[1]}"], resources: *resources}}
+      with: {spec.restartPolicy: "${item[2]}", spec.containers.c: {args: [exit, "${item[1]}"], resources: *resources}}
     - {get: Pod/a, wait: 90s, has: {status.phase: Running}, save: pod}
     - {expect: "size(pod.spec.containers) == 1 && !has(pod.spec.initContainers)", otherwise: admission adds containers}
     - <<: *scrape
@@ -65,6 +65,7 @@
         - expect: "[['cpu', 'cores'], ['memory', 'bytes']].all(u, self.samples.limits.exists(s, [s.labels.resource, s.labels.unit] == u))"
           cites: "a9711d09d9"
     - {each: [Succeeded, Failed], get: "Pod/${item.lowerAscii()}", wait: 90s, has: {status.phase: "${item}"}}
+    - {get: Pod/done, wait: 90s, has: {status.phase: Succeeded}}
     - {delete: Pod/a}
     - {get: Pod/a, wait: 60s, status: 404}
     - <<: *scrape
@@ -94,7 +95,7 @@
       save: after
       has: {types.algorithm: histogram}
       expect: self.metrics.algorithm > before.metrics.algorithm
-      cites: "637e41f597"
+      cites: "637e41f597 c672bca93d"
 - id: documented/component-metrics/claim-queue
   then: The controller manager reports the additions to the queue of the ResourceClaim controller, its depth and the time of its work.
   since: "1.34"
@@ -121,7 +122,7 @@
       steps:
         - {has: {types.adds: counter}, expect: self.metrics.adds > before.metrics.adds, cites: "d28844483a"}
         - {has: {types.depth: gauge, samples.depth: [{value: 0.0}]}, cites: "e003dbd77d"}
-        - {has: {types.work: histogram}, expect: self.metrics.work > before.metrics.work, cites: "a3528bc70e"}
+        - {has: {types.work: histogram}, expect: self.metrics.work > before.metrics.work, cites: "a3528bc70e 66caffd86a"}
 - id: documented/component-metrics/all-components
   then: Each component has Prometheus metrics at /metrics.
   needs: [nodes]

@@ -140,7 +140,7 @@
         spec.containers.c: {args: [stubborn], lifecycle: {preStop: {exec: {command: [sleep, "${item[1]}"]}}}}
     - {each: [hangs, slow], get: "Pod/${item}", wait: 60s, has: {status.phase: Running}}
     - {each: [hangs, slow], delete: "Pod/${item}"}
-    - {each: [hangs, slow], get: "Pod/${item}", wait: 60s, status: 404, cites: "2e776adb24 51c6ce01ff 629380fb85"}
+    - {each: [hangs, slow], get: "Pod/${item}", wait: 60s, status: 404, cites: "51c6ce01ff 629380fb85"}
     - each: [[hangs, 1], [slow, -1]]
       wait: true
       steps:
@@ -151,7 +151,7 @@
             cel.bind(t, states[size(states) - 1].status.containerStatuses.filter(c, c.name == 'c')[0].state.terminated,
               cel.bind(late, (timestamp(t.finishedAt) - timestamp(states[0].metadata.deletionTimestamp)).getSeconds(),
                 t.exitCode == 137 && late >= item[1] && late < 14))
-          cites: "2e776adb24 ba51025e55 96eb88f33d 629380fb85"
+          cites: "ba51025e55 96eb88f33d 629380fb85"
 - id: documented/container-hooks/terminating-is-no-phase
   then: A pod whose preStop hook hangs stays in the phase Running.
   needs: [nodes]
@@ -255,3 +255,41 @@
       labels: kubernetes.io/service-name=${item[0]}
       wait: true
       has: {items.0.endpoints.0.conditions: {terminating: true, ready: "${item[1]}"}}
+- id: documented/container-hooks/pre-stop-on-eviction
+  then: A preStop hook also runs when the kubelet evicts a pod that uses more than its limit.
+  needs: [real-containers, fast-time]
+  steps:
+    - {create: Pod/a, with: {spec.containers.c.args: *server}}
+    - *ready
+    - {exec: Pod/a, run: *ask, wait: true, has: {output: "200\na\n"}}
+    - create: Pod/b
+      with:
+        spec: {nodeName: "${pod.spec.nodeName}", terminationGracePeriodSeconds: 10}
+        spec.containers.c: {args: [fill, /tmp/a, --megabytes=8], resources: {limits: {ephemeral-storage: 2Mi}}}
+        spec.containers.c.lifecycle.preStop.httpGet: {host: "${pod.status.podIP}", port: 8080, path: /set/hook/202}
+    - list: Event
+      wait: 90s
+      expect: self.items.exists(e, e.reason == 'Evicted')
+      otherwise: the node does not enforce limits of ephemeral storage
+    - {exec: Pod/a, run: *ask, wait: true, has: {output: "202\na\n"}, cites: "085903fc9a"}
+- id: documented/container-hooks/hook-outlasts-the-grace-period
+  then: A container whose preStop hook does not end is killed only after the grace period has ended.
+  needs: [nodes]
+  contradicts: "2e776adb24"
+  correction: >-
+    The grace period begins before the preStop hook runs. If the hook uses all of it, the container gets the TERM signal and two more
+    seconds, so it can end after the grace period.
+  steps:
+    - create: Pod/a
+      with:
+        metadata.finalizers: [kubeproof.test/hold]
+        spec.terminationGracePeriodSeconds: 5
+        spec.containers.c: {args: [stubborn], lifecycle: {preStop: {exec: {command: [sleep, "600"]}}}}
+    - *ready
+    - {delete: Pod/a, save: deleted}
+    - get: Pod/a
+      wait: 60s
+      expect: >-
+        self.status.containerStatuses.exists(c, c.name == 'c' &&
+        timestamp(c.state.terminated.finishedAt) >= timestamp(deleted.metadata.deletionTimestamp) + duration('2s'))
+    - {patch: Pod/a, body: {metadata: {finalizers: null}}}

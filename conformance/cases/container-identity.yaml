@@ -187,6 +187,7 @@
           - {name: net.ipv4.ip_unprivileged_port_start, value: "500"}
           - {name: net.ipv4.ip_local_reserved_ports, value: "30001"}
           - {name: net.ipv4.tcp_keepalive_time, value: "601"}
+          - {name: net.ipv4.tcp_fin_timeout, value: "17"}
           - {name: net.ipv4.tcp_keepalive_intvl, value: "31"}
           - {name: net.ipv4.tcp_keepalive_probes, value: "4"}
           - {name: net.ipv4.tcp_rmem, value: "4097 87381 1000001"}

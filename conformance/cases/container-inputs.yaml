@@ -2,8 +2,11 @@
   then: Variables and files show a container the fields of its pod and its ephemeral storage.
   needs: [real-containers]
   steps:
+    - {create: ServiceAccount/mine}
     - create: Pod/a
+      wait: true
       with:
+        spec.serviceAccountName: mine
         metadata: {labels: {a: b, c: d}, annotations: {note: "say \"x\"\nnow", other: e}}
         spec.containers.c:
           resources: {requests: {ephemeral-storage: 10Mi}, limits: {ephemeral-storage: 20Mi}}
@@ -29,7 +32,7 @@
           has: {output: "${item[1]}\n"}
           cites: "ddb285d2db b629086cc9 5827f373e9 31523804e9"
           steps: [{run: [env, "${item[0]}"]}, {run: [cat, "/v/${item[0]}"]}]
-        - {run: [env, serviceAccountName, nodeName], has: {output: "default\n${pod.spec.nodeName}\n"}, cites: "03c79dd7e6 436baea3c2"}
+        - {run: [env, serviceAccountName, nodeName], has: {output: "mine\n${pod.spec.nodeName}\n"}, cites: "03c79dd7e6 436baea3c2"}
         - {run: [env, hostIP], has: {output: "${pod.status.hostIP}\n"}, cites: "11c00e9e91"}
         - each: [hostIP, podIP]
           run: [env, "${item}s"]

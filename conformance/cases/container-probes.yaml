@@ -114,12 +114,13 @@
     - create: Pod/a
       with:
         spec.containers:
-          - {name: c, image: test, args: [grpc, --port=8080], startupProbe: &grpc {periodSeconds: 1, failureThreshold: 600,
+          - {name: c, image: test, args: [grpc, --port=8080, --sick=wrong], startupProbe: &grpc {periodSeconds: 1, failureThreshold: 600,
              grpc: {port: 8080}},
              readinessProbe: *grpc}
           - {name: sick, image: test, args: [grpc, --port=8081, --status=2], startupProbe: *grpc}
           - {name: other, image: test, args: [stand-in, "8082"], readinessProbe: *grpc}
           - {name: closed, image: test, readinessProbe: *grpc}
+          - {name: service, image: test, readinessProbe: {periodSeconds: 1, grpc: {port: 8080, service: wrong}}}
         spec.containers.sick.startupProbe.grpc.port: 8081
         spec.containers.other.readinessProbe.grpc.port: 8082
         spec.containers.closed.readinessProbe.grpc.port: 8083
@@ -131,6 +132,7 @@
         status.containerStatuses.sick: {started: false, state: {running: {}}}
         status.containerStatuses.other: *unready
         status.containerStatuses.closed: *unready
+        status.containerStatuses.service: *unready
       cites: "7c636007cf b6d2cc49ae c0a7b5bbd8"
 - id: documented/container-probes/exec-and-timeout
   then: An exec probe runs in its container, again and again, and fails if it takes longer than its timeout.
@@ -309,6 +311,11 @@
         - {create: Pod/longer, with: {spec.containers.c.livenessProbe.terminationGracePeriodSeconds: 10}}
         - {create: Pod/shorter, with: {spec.terminationGracePeriodSeconds: 600,
            spec.containers.c.livenessProbe.terminationGracePeriodSeconds: 1}}
+        - create: Pod/startup
+          with:
+            spec.terminationGracePeriodSeconds: 600
+            spec.containers.c.livenessProbe: null
+            spec.containers.c.startupProbe: {periodSeconds: 1, initialDelaySeconds: 1, terminationGracePeriodSeconds: 1, tcpSocket: *closed}
         - {create: Pod/zero, dry: true, with: {spec.containers.c.livenessProbe.terminationGracePeriodSeconds: 0},
            invalid: "spec.containers[0].livenessProbe", cites: "0ba17c1df8"}
         - {create: Pod/unset, dry: true, with: {spec.terminationGracePeriodSeconds: null}, has: {spec.terminationGracePeriodSeconds: 30},
@@ -321,7 +328,7 @@
       steps:
         - {get: Pod/inherits, cites: "c2974a3ede 0ba17c1df8"}
         - {get: Pod/longer, cites: "84c9e4e193 13dad7bd84"}
-        - {get: Pod/shorter, expect: [], cites: "84c9e4e193 13dad7bd84"}
+        - {each: [shorter, startup], get: "Pod/${item}", expect: [], cites: "84c9e4e193 13dad7bd84"}
 - id: documented/container-probes/grace-period-of-the-last-container
   then: The last container of a pod with the policy Never gets the pod's grace period after a failed probe, and not the probe's.
   needs: [nodes]

@@ -45,6 +45,8 @@
       steps: [{get: Pod/alike, cites: "124083ccf7"}, {get: "Pod/${other.metadata.name}", cites: "42fbda4cfa"}]
 - id: documented/controller-basics/foreground-finalizer
   then: In a foreground deletion, a finalizer keeps the owner until its blocking dependent has gone.
+  contradicts: "2ea83f0c52"
+  correction: The finalizer that a foreground deletion adds to the owner is named foregroundDeletion.
   steps:
     - {create: ConfigMap/owner}
     - create: ConfigMap/dependent
@@ -53,8 +55,7 @@
         metadata.ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: owner, uid: "${self.metadata.uid}", blockOwnerDeletion: true}]
     - {sleep: 2s, note: the collector learns of the dependent}
     - {delete: ConfigMap/owner, propagation: Foreground}
-    - cites: "2ea83f0c52"
-      steps:
+    - steps:
         - {get: ConfigMap/dependent, wait: true, expect: has(self.metadata.deletionTimestamp)}
         - {get: ConfigMap/owner, stays: 2s, has: {metadata.finalizers: [foregroundDeletion]}}
         - {patch: ConfigMap/dependent, body: {metadata: {finalizers: null}}, status: 200}
@@ -203,7 +204,7 @@
         (seen[i].type == 'DELETED' || seen[i].object.status.phase in ['Succeeded', 'Failed'])))))
       cites: "aadacb02c2"
 - id: documented/controller-basics/budget-of-a-stateful-set
-  then: With three replicas of which two must stay, one eviction is granted, and none while a replica is unhealthy.
+  then: With three replicas of which two must stay, one of three concurrent evictions is granted, and none while a replica is unhealthy.
   steps:
     - create: StatefulSet/a
       with: {spec: {replicas: 3, podManagementPolicy: Parallel}, spec.template.spec.schedulerName: "${own}"}
@@ -216,14 +217,23 @@
     - {get: PodDisruptionBudget/a, wait: true, has: {status.currentHealthy: 2}}
     - &evict
       each: [a-0]
-      create: Pod/${item}/eviction
-      from: {apiVersion: policy/v1, kind: Eviction, metadata: {name: "${item}"}}
+      request: POST /api/v1/namespaces/${ns}/pods/${item}/eviction
+      headers: {}
+      body: {apiVersion: policy/v1, kind: Eviction, metadata: {name: "${item}"}}
       status: 429
       cites: "2bd374d0da"
     - {<<: *ready, each: [a-2]}
     - {get: PodDisruptionBudget/a, wait: true, has: {status.disruptionsAllowed: 1}}
-    - {<<: *evict, status: 200}
-    - {<<: *evict, each: [a-1, a-2], cites: "2bd374d0da 11dc8396be"}
+    - each: ["0", "1", "2"]
+      let: {pod: "a-${item}"}
+      request: POST /api/v1/namespaces/${ns}/pods/${pod}/eviction
+      body: {apiVersion: policy/v1, kind: Eviction, metadata: {name: "${pod}"}}
+      background: 1
+      steps: [{if: "item == '0'", save: first}, {if: "item == '1'", save: second}, {if: "item == '2'", save: third}]
+    - {wait: 90s, expect: "(first + second + third).all(r, r.order > 0)"}
+    - {expect: "(first + second + third).exists_one(r, r.status in [200, 201])", cites: "2bd374d0da 11dc8396be"}
+    - {list: Pod, fields: status.phase=Running, wait: true, expect: size(self.items) == 2, cites: "2bd374d0da 11dc8396be"}
+    - {<<: *evict, each: "${self.items.map(p, p.metadata.name)}", cites: "2bd374d0da 11dc8396be"}
 - id: documented/controller-basics/second-scheduler
   then: Another scheduler can bind its pods while the default one handles the others.
   needs: [nodes]

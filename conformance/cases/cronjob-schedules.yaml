@@ -68,7 +68,7 @@
   steps:
     - let: {name: abcdefghij-abcdefghij-abcdefghij-abcdefghij-abcdefgh}
       steps:
-        - {create: "CronJob/${name}i", dry: true, invalid: metadata.name, cites: "b998cc17a2"}
+        - {create: "CronJob/${name}i", dry: true, invalid: metadata.name}
         - create: CronJob/${name}
           with: &held {spec.suspend: true, spec.jobTemplate.spec.template.spec.schedulerName: nobody}
         - &overdue {patch: "CronJob/${name}/status", body: {status: {lastScheduleTime: "${string(timestamp(now) - duration('9000h'))}"}}}
@@ -78,7 +78,7 @@
       save: jobs
       has: {items: [{metadata: {ownerReferences: [{kind: CronJob}]}, spec: {template: {spec: {schedulerName: nobody}}}}]}
       cites: "6f5795532c 696ff8eb5e"
-    - {expect: "jobs.items[0].metadata.name.startsWith(name) && size(jobs.items[0].metadata.name) <= 63", cites: "b998cc17a2"}
+    - {expect: "jobs.items[0].metadata.name.startsWith(name) && size(jobs.items[0].metadata.name) <= 63"}
     - list: Pod
       wait: true
       has: {items: [{metadata: {ownerReferences: [{kind: Job, uid: "${jobs.items[0].metadata.uid}"}]}}]}
@@ -178,3 +178,14 @@
     - {list: Pod, wait: true, save: pods, expect: "size(self.items) == 1"}
     - {patch: "Pod/${pods.items[0].metadata.name}/status", body: {status: {phase: Failed}}}
     - {get: "Job/${pods.items[0].metadata.ownerReferences[0].name}", wait: true, status: 404, cites: "1566c74469"}
+- id: documented/cronjob-schedules/length-of-the-suffix
+  then: The name of a CronJob's Job ends with a hyphen and the eight digits of its scheduled time in minutes.
+  contradicts: "b998cc17a2"
+  correction: >-
+    The API server reserves 11 of the 63 characters of a Job's name for a suffix. The controller appends only nine: a hyphen and the
+    scheduled time in minutes since 1970.
+  steps:
+    - {let: {name: a}, create: CronJob/a, with: *held}
+    - *overdue
+    - *resume
+    - {list: Job, wait: true, expect: "self.items[0].metadata.name.matches('^a-[0-9]{8}$')"}

@@ -57,7 +57,9 @@
           cites: "d85d371377"
           steps:
             - {has: {spec.serviceAccountTokenInSecrets: true}}
-            - {with: {spec.tokenRequests: null}, invalid: spec.serviceAccountTokenInSecrets}
+            - each: [true, false]
+              with: {spec: {tokenRequests: null, serviceAccountTokenInSecrets: "${item}"}}
+              invalid: spec.serviceAccountTokenInSecrets
 
 - id: documented/csi-objects/driver-name
   then: The name of a CSIDriver is a DNS subdomain, which can be longer than 63 characters.

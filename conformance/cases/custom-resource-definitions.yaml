@@ -120,9 +120,18 @@
     - {update: Thing/a, with: {spec.a: 2}, invalid: spec.a}
     - {update: Thing/a/status, with: {spec.a: 2, status.a: 1}, has: {status.a: 1}, cites: "07bcf00c6d"}
     - {update: Thing/a/status, with: {status.a: 2}, invalid: "*", cites: "07bcf00c6d"}
+    - note: the stored object becomes invalid outside its status
+      update: CustomResourceDefinition/things.${own}.example.com
+      with: {spec.versions.0.schema.openAPIV3Schema.required: [spec]}
+    - {create: Thing/b, dry: true, wait: true, invalid: spec}
+    - {update: Thing/a/status, with: {status.a: 0}, has: {status.a: 0}, cites: "07bcf00c6d"}
 
 - id: documented/custom-resource-definitions/scale-paths
   then: The paths of the scale subresource must begin with a dot and lie below the spec or the status, as each of them requires.
+  contradicts: "f61f19737f 8417c7cc46 3ca3e0f63d"
+  correction: >-
+    The API server checks only that a path begins with .spec. or .status., as its field requires. It accepts brackets after that,
+    so use the dot notation although nothing enforces it.
   steps:
     - &scalable
       create: CustomResourceDefinition
@@ -137,13 +146,16 @@
       invalid: "*"
       let: {scale: spec.versions.0.subresources.scale}
       steps:
-        - {each: [.status.a, "['spec']['a']", ".spec['a']"], with: {"${scale}.specReplicasPath": "${item}"}, cites: "f61f19737f"}
-        - {each: [.spec.a, "['status']['a']", ".status['a']"], with: {"${scale}.statusReplicasPath": "${item}"}, cites: "8417c7cc46"}
-        - {each: [.metadata.name, "['spec']['a']", ".status['a']"], with: {"${scale}.labelSelectorPath": "${item}"}, cites: "3ca3e0f63d"}
+        - {each: [.status.a, "['spec']['a']", ".spec['a']"], with: {"${scale}.specReplicasPath": "${item}"}}
+        - {each: [.spec.a, "['status']['a']", ".status['a']"], with: {"${scale}.statusReplicasPath": "${item}"}}
+        - {each: [.metadata.name, "['spec']['a']", ".status['a']"], with: {"${scale}.labelSelectorPath": "${item}"}}
     - update: "CustomResourceDefinition/things.${own}.example.com"
       with: {"${scale}.labelSelectorPath": .spec.a}
       status: 200
-      cites: "3ca3e0f63d"
+    - update: CustomResourceDefinition/things.${own}.example.com
+      dry: true
+      each: [[specReplicasPath, .spec], [statusReplicasPath, .status], [labelSelectorPath, .status]]
+      steps: [{with: {"${scale}.${item[0]}": "${item[1]}.a['b']"}}, {with: {"${scale}.${item[0]}": "${item[1]}.a[0]"}}]
 
 - id: documented/custom-resource-definitions/scale-paths-have-no-indexes
   then: A path of the scale subresource may contain an index, which is then taken as a part of a field's name.
@@ -226,7 +238,25 @@
         - {has: {body.rows.0.cells.2: text}, cites: "825f6ff731"}
         - {has: {body.rows.0.cells.3: true}, cites: "2eefaaec36"}
         - {has: {body.rows.0.cells.4: 10d}, cites: "d60d24d909"}
-        - {has: {body.rows.1.cells: [b, null, null, null, null]}, cites: "61d648fc1a"}
+        - {has: {body.rows.1.cells: [b, null, null, null, null]}}
+- id: documented/custom-resource-definitions/columns-convert-values
+  then: A column of the type string shows a number as text, and one of the type integer shows the whole part of a fraction.
+  contradicts: "61d648fc1a"
+  correction: >-
+    A column of the type string shows a value of any type as text, and the numeric types convert between integers and fractions.
+    Other values that do not match the type of their column are omitted.
+  steps:
+    - create: CustomResourceDefinition
+      with:
+        spec.versions.0.additionalPrinterColumns:
+          - {name: String, type: string, jsonPath: .spec.a}
+          - {name: Integer, type: integer, jsonPath: .spec.a}
+          - {name: Boolean, type: boolean, jsonPath: .spec.a}
+    - {create: Thing/a, with: {spec.a: 1.5}}
+    - request: GET /apis/${own}.example.com/v1/namespaces/${ns}/things
+      accept: application/json;as=Table;v=v1;g=meta.k8s.io
+      wait: 5s
+      has: {body.rows.0.cells: [a, "1.5", 1, null]}
 
 - id: documented/custom-resource-definitions/selectable-fields
   then: A field selector with two terms finds the custom objects that satisfy both.

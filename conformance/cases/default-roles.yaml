@@ -359,3 +359,20 @@
             - size(self.body.keys) > 0
             - self.body.keys.all(key, key.all(k, k in ['use', 'kty', 'kid', 'alg', 'n', 'e', 'crv', 'x', 'y']))
           cites: "b6f5860b93"
+- id: documented/default-roles/roles-without-a-default-binding
+  then: No default ClusterRoleBinding gives anyone the roles for users, nodes and add-ons that administrators are meant to grant.
+  steps:
+    - {list: ClusterRoleBinding, labels: kubernetes.io/bootstrapping=rbac-defaults, save: defaults}
+    - expect: "defaults.items.all(b, b.roleRef.name != item || !has(b.subjects) || b.subjects == [])"
+      steps:
+        - {each: [view], cites: "00299e11c1"}
+        - {each: [edit], cites: "ee50a906c6"}
+        - {each: [admin], cites: "de782eb14a"}
+        - {each: ["system:node"], cites: "a002e6a87c"}
+        - {each: ["system:kubelet-api-admin"], cites: "4b3c53ce40"}
+        - {each: ["system:node-problem-detector"], cites: "4954a3f458"}
+        - {each: ["system:node-bootstrapper"], cites: "6509a01199"}
+        - {each: ["system:auth-delegator"], cites: "9edeca5a06"}
+        - {each: ["system:heapster"], cites: "6bb06b9307"}
+        - {each: ["system:kube-aggregator"], cites: "4eb3aca148"}
+        - {each: ["system:persistent-volume-provisioner"], cites: "a4c78faa7d"}

@@ -209,7 +209,9 @@
       from: {spec: {spec: *spec}}
       let:
         good: [{labels: {a: b}, annotations: {c: d}}]
-        bad: [{name: a}, {generateName: a}, {namespace: a}, {finalizers: [kubeproof.test/a]}]
+        bad: [{name: a}, {generateName: a}, {namespace: a}, {finalizers: [kubeproof.test/a]}, {uid: a}, {resourceVersion: "1"},
+              {generation: 1}, {deletionGracePeriodSeconds: 1}, {deletionTimestamp: "${now}"},
+              {ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: a, uid: a}]}]
         field: spec.metadata
       with: {spec.metadata: "${item}"}
       steps: *values
