@@ -51,6 +51,7 @@ void CheckStep(const Value& step, const std::string& where, std::vector<std::str
   if (step.empty() || verbs > 1) problems.push_back(where + ": a step must be a mapping with at most one verb");
   if (step.Has("background") && !step.Has("steps") && !step.Has("save"))
     problems.push_back(where + ": `background` needs `save`");
+  if (step.Has("delete") && step["dry"].AsBool()) problems.push_back(where + ": `delete` has no dry run");
   if (step.Has("cites") && !step["cites"].is_string()) problems.push_back(where + ": cites must be a string");
   if (step.Has("cites") && !step.Has("steps") && !has_expectation)
     problems.push_back(where + ": it cites a statement, but has no expectation");

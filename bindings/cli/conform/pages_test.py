@@ -113,6 +113,8 @@ class Cases(InDirectory):
     def test_a_mistake_in_a_case_is_refused(self):
         self.assertIn("unknown key 'expects'", self.case(2, {"steps": [{"get": "Pod/a", "expects": "true"}]}))
         self.assertIn("has no expectation", self.case(2, {"create": "Pod/a", "cites": ADDED}))
+        self.assertIn("has no dry run", self.case(2, {"delete": "Pod/a", "dry": True}))
+        self.assertIn("self.kind", self.case(1, {"expect": "self.kind == 'Pod'", "otherwise": "it is no pod"}))
         self.assertIn("at most one verb", self.case(2, {"create": "Pod/a", "get": "Pod/a"}))
 
 

@@ -191,7 +191,9 @@ class CaseRun {
     for (const Value& condition : conditions.items()) {
       const Result<Value> value = variables_.Evaluate(condition.AsString());
       if (value.ok() && *value == Value(true)) continue;
-      if (!value.ok() && value.status().code() == Code::kInvalidArgument) Must(value);
+      // A mistake in the case must not count as an expectation that does not hold, which `otherwise` would excuse.
+      const bool lacks_self = self.is_null() && condition.AsString().find("self") != std::string_view::npos;
+      if (!value.ok() && (lacks_self || value.status().code() == Code::kInvalidArgument)) Must(value);
       const Value shown =
           self["metadata"].is_object() ? self.With("metadata", self["metadata"].Without("managedFields")) : self;
       return (value.ok() ? "this is false: " + std::string(Trim(condition.AsString())) : value.status().message()) +
