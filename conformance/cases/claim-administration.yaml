@@ -214,7 +214,7 @@
 - id: documented/claim-administration/states-of-a-failed-resize
   then: The states of a resize that has failed for good end in Infeasible. The documented names that end in Failed are rejected.
   since: "1.32"
-  contradicts: "11ec40f3d8 2a9bcdff39"
+  contradicts: "11ec40f3d8 2a9bcdff39 ef3819228e"
   correction: The states after a terminal error are ControllerResizeInfeasible and NodeResizeInfeasible.
   steps:
     - {create: PersistentVolumeClaim/a}

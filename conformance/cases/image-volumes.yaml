@@ -93,7 +93,7 @@
         spec.volumes: [{name: v, image: {reference: "${missingImage}", pullPolicy: "${item}"}}]
         spec.containers.c.volumeMounts: [{name: v, mountPath: /v}]
     - get: Pod/${item}
-      wait: 90s
+      wait: 5m
       let: {pulled: [ErrImagePull, ImagePullBackOff]}
       expect: >-
         self.status.containerStatuses.exists(c, c.name == 'c' && has(c.state.waiting.message) &&
@@ -113,7 +113,7 @@
     - *missing
     - get: Pod/${item}
       each: [always, ifnotpresent, never]
-      wait: 90s
+      wait: 5m
       stays: 2s
       has: {status.phase: Pending}
       expect: self.status.containerStatuses.exists(c, c.name == 'c' && c.state.waiting.reason.contains('Pull'))

@@ -240,9 +240,18 @@
         spec.containers.c.volumeMounts: "${changes.map(v, {'name': v, 'mountPath': '/' + v})}"
     - &mounted {get: Pod/b, wait: 60s, has: {status.containerStatuses.c.ready: true}}
     - {exec: Pod/b, run: [write, /plain/file, ""], has: {exitCode: 0}}
-    - exec: Pod/b
-      run: [cat, /proc/self/mountinfo]
-      expect: sets.contains(self.output.find(' /field [^ ]+').split(' ')[2].split(','), ['ro', 'noexec'])
+    - create: Pod/observer
+      note: runc 1.4 does not pass these options on to a container, so the node's own mount is read
+      with: {spec: {nodeName: "${a.spec.nodeName}", hostPID: true}}
+    - {get: Pod/observer, wait: 60s, has: {status.phase: Running}}
+    - exec: Pod/observer
+      run: [cat, /proc/1/mountinfo]
+      let: {mount: "local-volume/${own}-field [^ ]+"}
+      expect: self.output.matches(mount)
+      otherwise: a pod cannot see the mounts of its kubelet
+    - exec: Pod/observer
+      run: [cat, /proc/1/mountinfo]
+      expect: sets.contains(self.output.find(mount).split(' ')[1].split(','), ['ro', 'noexec'])
       cites: "4ac867f911"
 
 - id: documented/node-volumes/annotation-for-mount-options
