@@ -105,7 +105,6 @@
     - expect: >-
         (disk.NodeStageVolume + disk.NodePublishVolume).filter(r, r.volume_id == 'handle-a')
         .all(r, sets.contains(r.volume_capability.mount.mount_flags, ['noatime', 'nodev']))
-      cites: "0e73399d74"
     - get: Node/${node}
       wait: 60s
       expect: self.status.volumesInUse.filter(v, v.contains(driver)).map(v, v.find('handle-.')).sort() == ['handle-a', 'handle-b']

@@ -69,8 +69,8 @@
           accept: text/plain
           expect: "(self.text.findAll(lines).map(l, double(l.split(' ')[1])) + [0.0]).sum() == double(before) + double(item.more)"
           steps:
-            - {if: item.step == 'workload', cites: "5bd84119c4 d90221d1c1"}
-            - {if: item.step != 'workload', cites: "d90221d1c1"}
+            - {if: item.step == 'workload', cites: "5bd84119c4"}
+            - {if: item.step != 'workload'}
 
 - id: documented/pod-security-metrics/errors
   then: A namespace whose level cannot be parsed is treated as restricted, and each evaluation in it counts as an error.

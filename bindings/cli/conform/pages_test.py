@@ -114,7 +114,7 @@ class Cases(InDirectory):
         self.assertIn("unknown key 'expects'", self.case(2, {"steps": [{"get": "Pod/a", "expects": "true"}]}))
         self.assertIn("has no expectation", self.case(2, {"create": "Pod/a", "cites": ADDED}))
         self.assertIn("has no dry run", self.case(2, {"delete": "Pod/a", "dry": True}))
-        self.assertIn("self.kind", self.case(1, {"expect": "self.kind == 'Pod'", "otherwise": "it is no pod"}))
+        self.assertIn("self.a", self.case(1, {"expect": "self.a == 1", "otherwise": "it has none"})["message"])
         self.assertIn("at most one verb", self.case(2, {"create": "Pod/a", "get": "Pod/a"}))
 
 

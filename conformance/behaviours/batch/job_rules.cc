@@ -167,7 +167,7 @@ BEHAVIOUR("batch/job/succeeds-by-a-number-of-indexes") {
                             .With({"spec", "completions"}, 2)
                             .With({"spec", "parallelism"}, rule == all ? 2 : 1)
                             .With({"spec", "successPolicy"}, Obj({{"rules", Arr({rule})}})));
-    t.Cite("0b135f8714 5aaf6eeba5 881cbf97f5");
+    t.Cite("5aaf6eeba5 881cbf97f5");
     const Value job = AwaitEnd(t, "Complete", "SuccessPolicy");
     t.ExpectEq(job["status"]["completedIndexes"], rule == all ? "0,1" : "0", "completedIndexes");
     t.EndCitation();

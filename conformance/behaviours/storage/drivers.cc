@@ -74,7 +74,7 @@ BEHAVIOUR("storage/driver/file-system-grows-while-a-pod-uses-it") {
   ClaimFromDriver(t);
   t.MustCreate(kPods, PodWithClaim("p", "a", {"sleep"}));
   AwaitPhase(t, "p", "Running");
-  t.Cite("622ed5e98f cb0b8e7428 e09442f23d f7be3cd399");
+  t.Cite("622ed5e98f cb0b8e7428 f7be3cd399");
   t.MustPatch(kPersistentVolumeClaims, "a", PatchType::kMerge,
               Obj({{"spec", Obj({{"resources", Obj({{"requests", Obj({{"storage", "2Gi"}})}})}})}}));
   t.EventuallyObject(kPersistentVolumeClaims, "a", "it has grown", [](const Value& claim) {
