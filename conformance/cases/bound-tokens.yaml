@@ -65,7 +65,8 @@
             - &standard-claims >-
                 ['aud', 'exp', 'iat', 'iss', 'jti', 'nbf', 'kubernetes.io'].all(k, claims.contains('"' + k + '":')) &&
                 claims.contains('"sub":"system:serviceaccount:' + ns + ':default"') && claims.contains('"namespace":"' + ns + '"')
-        - expect: claims.contains('"exp":' + string(int(timestamp(issued.status.expirationTimestamp))))
+        - note: the server reads its clock once for the token and once for the response
+          expect: int(claims.find('"exp":[0-9]+').substring(6)) - int(timestamp(issued.status.expirationTimestamp)) in [-1, 0, 1]
           cites: "3616b0966c"
 
 - id: documented/bound-tokens/revocation

@@ -312,7 +312,8 @@
     - get: Pod/long
       wait: true
       stays: 2s
-      has: {status.phase: Pending, status.containerStatuses.c.state.waiting.reason: ContainerCreating}
+      has: {status.phase: Pending}
+      expect: self.status.containerStatuses.exists(c, c.name == 'c' && c.state.waiting.reason in ['ContainerCreating', 'PodInitializing'])
       cites: "cf6e3678c2 59cc125fd3"
 - id: documented/container-identity/hostname-override
   then: An overriding hostname holds inside the pod, while the pod's DNS record still follows its hostname and subdomain.

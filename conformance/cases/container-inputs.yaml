@@ -151,7 +151,8 @@
             status.phase: Pending
             status.containerStatuses.c.state: {waiting: {}, running: null, terminated: null}
           cites: "8398a1bb28 8c6d4feea3 062386cc1f"
-    - {get: Pod/a, has: {status.conditions.Initialized.status: "True"}, cites: "7daee9c061"}
+    - {get: Pod/a, save: plain}
+    - {if: "!has(plain.spec.initContainers)", get: Pod/a, has: {status.conditions.Initialized.status: "True"}, cites: "7daee9c061"}
     - get: Pod/b
       has: {status.conditions.Initialized.status: "False", status.initContainerStatuses.i.state.waiting: {}}
       cites: "6d6c5b787a 4c3c8f28b5"

@@ -141,7 +141,10 @@
     - get: Pod/a
       wait: true
       stays: 2s
-      has: {status.phase: Pending, status.containerStatuses.c.state.waiting.reason: ContainerCreating}
+      has: {status.phase: Pending}
+      expect: >-
+        self.status.containerStatuses.exists(c, c.name == 'c' &&
+        c.state.waiting.reason == (has(self.spec.initContainers) ? 'PodInitializing' : 'ContainerCreating'))
       cites: "6b7b1f9c96 c5bbd9e272"
 
 - id: documented/pod-dns/host-name-override

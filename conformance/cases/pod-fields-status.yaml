@@ -215,7 +215,7 @@
         - {has: {status.containerStatuses.c.allocatedResources: {cpu: 10m, memory: 16Mi}}, cites: "9ec56e29d8"}
         - {has: {status.containerStatuses.c.resources: *before}, cites: "91f5e4947c"}
         - {has: {status.resize: null}, cites: "48608f654a"}
-        - if: "release >= 36 && size(a.spec.containers) == 2"
+        - if: "release >= 36 && size(a.spec.containers) == 2 && !has(a.spec.initContainers)"
           has: {status.allocatedResources: {cpu: 20m, memory: 32Mi}}
           cites: "8053cb5dc7"
     - &resize {update: Pod/a/resize, with: {spec.containers.c.resources: &after {requests: {cpu: 20m}, limits: {cpu: 300m}}}}

@@ -60,6 +60,16 @@ bool PullsMissingImage(const Entry& entry) {
   return RunsPods(entry) && kCases.contains(entry.id);
 }
 
+bool StartsServer(const api::Value& step) {
+  return step.Has("webhook") || step.Has("server") || std::ranges::any_of(step["steps"].items(), StartsServer);
+}
+
+// Another cluster reaches the server of a case through a pod.
+bool CaseRunsRelay(const Entry& entry) {
+  const auto found = BuiltinCases().by_id.find(entry.id);
+  return found != BuiltinCases().by_id.end() && StartsServer(found->second);
+}
+
 // Tests of other areas look at what controllers put into a new namespace, or always leave traces in it.
 bool SharesNamespace(const Entry& entry) {
   return !RunsPods(entry) && (entry.area() == "api" || entry.area() == "validation" || entry.area() == "config");
@@ -67,7 +77,9 @@ bool SharesNamespace(const Entry& entry) {
 
 }  // namespace
 
-bool RunsPods(const Entry& entry) { return NeedsCapability(entry, "nodes") || NeedsCapability(entry, "dns"); }
+bool RunsPods(const Entry& entry) {
+  return NeedsCapability(entry, "nodes") || NeedsCapability(entry, "dns") || CaseRunsRelay(entry);
+}
 
 bool NeedsScheduler(const Entry& entry) {
   return RunsPods(entry) || entry.area() == "scheduling" || entry.id.starts_with("properties/scheduling/");

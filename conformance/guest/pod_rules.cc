@@ -146,7 +146,10 @@ Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const 
   const api::ApiResult<Value> made = TrySample(cluster, site->ns, namespace_labels, pod);
   if (made.ok()) MutableRules().sidecars = SidecarsIn(pod, *made);
   const auto pulls = [](const api::ApiResult<Value>& tried) {
-    return tried.ok() && !fixtures::PulledOwnImage((*tried)["spec"]).empty();
+    // The image and the policy of an injected container say nothing about those of the tests.
+    return tried.ok() && std::ranges::any_of((*tried)["spec"]["containers"].items(), [](const Value& container) {
+             return container["name"] == Value("c") && !fixtures::PulledOwnImage(container).empty();
+           });
   };
   MutableRules().forces_pulls = IsPreloadedImage() && (pulls(first) || pulls(made));
   MutableRules().enforces_restricted =

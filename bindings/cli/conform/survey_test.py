@@ -351,6 +351,22 @@ class Findings(Survey):
             self.check(self.cluster.kubeconfig, "--id", WITH_POD, "--image=kubeproof/testpod:latest")
         self.assertEqual(pulled, {"kubeproof/testpod:latest"})
 
+    def test_the_pull_policy_of_an_injected_container_does_not_rule_out_the_bundled_image(self):
+        images = set()
+
+        def judge(method, path, _headers, body):
+            if not creates("pods", method, path):
+                return None
+            pod = json.loads(body)
+            if "dryRun" not in path:
+                images.update(container["image"] for container in pod["spec"]["containers"])
+            pod["spec"]["containers"].append(
+                {"name": "agent", "image": "kubeproof/testpod:latest", "imagePullPolicy": "IfNotPresent"})
+            return json.dumps(pod).encode()
+
+        self.check(self.behind(judge), "--id", WITH_POD)
+        self.assertEqual({"kubeproof/testpod:latest"}, images)
+
     def test_busybox_replaces_the_bundled_image_only_if_no_image_was_named(self):
         def judge(method, path, _headers, body):
             if not creates("pods", method, path):
@@ -362,7 +378,9 @@ class Findings(Survey):
             return json.dumps(pod).encode()
 
         kubeconfig = self.behind(judge)
-        results, printed = self.check(kubeconfig, "--id", WITH_POD)
+        with_relay = "documented/admission-plugins/two-phases"
+        results, printed = self.check(kubeconfig, "--id", f"{WITH_POD},{with_relay}")
+        self.assertIn("busybox cannot run the relay", results[with_relay]["message"])
         self.assertRegex(printed, r"the tests use busybox, because the nodes do not have kubeproof/testpod:latest: Err")
         self.assertRegex(verdict_of(printed), "PASS: .*pods ran busybox")
         self.assertIn("--image busybox", json.dumps(results[WITH_POD]))

@@ -88,6 +88,9 @@ class CaseRun {
     const std::string release = version.ok() ? (*version)["gitVersion"].str() : "";
     const bool needs_containers = std::ranges::count(test_["needs"].items(), Value("real-containers")) > 0;
     if (needs_containers && t_.cluster().Has("simulated-runtime")) t_.NotApplicable("needs real containers");
+    // Hooks, probes and commands may name the binary of the test image.
+    if (IsBusybox(TestImage()) && api::ToJson(test_).find("/testpod") != std::string::npos)
+      t_.NotApplicable({reports::Reason::kNoCommand, "needs the test image; a busybox lacks its commands"});
     // Beside a stock control plane, simulated nodes and their add-ons are bundled too.
     const bool uses_bundled_nodes = t_.cluster().Has("simulated-runtime") && !test_["needs"].empty();
     if (test_.Has("bundled") && (release.ends_with("+kubeproof") || uses_bundled_nodes))
