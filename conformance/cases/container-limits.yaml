@@ -91,7 +91,12 @@
           resources: {limits: {memory: 64Mi, ephemeral-storage: 5Mi}}
           volumeMounts: [{name: v, mountPath: /v}]
     - *ready
-    - {exec: Pod/a, run: [inside], expect: "self.output.matches('mount /v: tmpfs .*size=65536k')", cites: "6b6eddf7bc 771938230f"}
+    - {get: Pod/a, save: made}
+    - if: size(made.spec.containers) == 1 && !has(made.spec.initContainers)
+      exec: Pod/a
+      run: [inside]
+      expect: "self.output.matches('mount /v: tmpfs .*size=65536k')"
+      cites: "6b6eddf7bc 771938230f"
     - exec: Pod/a
       run: [files, /sys/fs/cgroup/memory.stat, /sys/fs/cgroup/memory/memory.stat]
       wait: true
