@@ -9,7 +9,6 @@
       labels: apiserver.kubernetes.io/identity=kube-apiserver
       expect: size(self.items) == 1
       otherwise: each of several API servers has its own metrics
-    - {create: Pod/old, with: {spec.schedulerName: nobody}}
     - note: hardly any other namespace has this old version, so the counters belong to this case
       patch: Namespace/${ns}
       body:
@@ -20,6 +19,7 @@
             pod-security.kubernetes.io/warn-version: v1.3
             pod-security.kubernetes.io/audit: restricted
             pod-security.kubernetes.io/audit-version: v1.3
+    - {create: Pod/old, wait: true, with: {spec.schedulerName: nobody}}
     - let:
         template: {metadata: {labels: {app: a}}, spec: {containers: [{name: c, image: test, securityContext: {runAsNonRoot: false}}]}}
     - &workload

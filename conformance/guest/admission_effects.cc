@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "conformance/cases.h"
 #include "conformance/guest/admission_changes.h"
 #include "conformance/guest/refusal.h"
 #include "reference/base/strings.h"
@@ -116,7 +117,23 @@ bool IsUnscheduled(const Value& pod, std::string_view words) {
   });
 }
 
+// A case declares what it is about with `leaveAlone`.
+bool IsLeftAloneByCase(std::string_view id, const std::string& change) {
+  constexpr std::pair<std::string_view, std::string_view> kFieldsOfAspects[] = {
+      {"resources", "resources overhead sidecar"},
+      {"security", "securityContext"},
+      {"scheduling",
+       "affinity nodeSelector priorityClassName schedulerName topologySpreadConstraints wide-toleration"}};
+  const auto found = BuiltinCases().by_id.find(id);
+  if (found == BuiltinCases().by_id.end()) return false;
+  return std::ranges::any_of(kFieldsOfAspects, [&](const auto& row) {
+    return IsListed(row.second, change) &&
+           std::ranges::count(found->second["leaveAlone"].items(), Value(row.first)) > 0;
+  });
+}
+
 bool IsAbout(const FailedTest& test, const std::string& change) {
+  if (IsLeftAloneByCase(test.id, change)) return true;
   return std::ranges::any_of(kBearings, [&](const Bearing& row) {
     const auto has_symptom = [&](const Value& pod) { return IsUnscheduled(pod, row.unscheduled); };
     return IsListed(row.fields, change) && IsAmong(row.behaviours, test.id) &&

@@ -118,6 +118,7 @@ TEST(EffectOfAdmission, IsLimitedToBehavioursAboutTheField) {
       {"priorityClassName", R"("company")", "scheduling/preemption/keeps-the-room"},
       {"containers", R"([{"name": "c", "resources": {"limits": {"cpu": "1"}}}])", "pods/resources/class-of-service"},
       {"containers", R"([{"name": "c"}, {"name": "proxy"}])", "config/quota/adds-up-what-containers-need"},
+      {"containers", R"([{"name": "c"}, {"name": "proxy"}])", "documented/pod-accounting/effective-amounts"},
       {"tolerations", R"([{"operator": "Exists"}])", "nodes/taints/no-execute-evicts-at-once"},
       {"tolerations", R"([{"key": "team"}])", nullptr},
       {"nodeSelector", R"({"pool": "a"})", "pods/runtime/takes-over-what-its-class-says"},
@@ -128,7 +129,7 @@ TEST(EffectOfAdmission, IsLimitedToBehavioursAboutTheField) {
     const Value made = PlainPod().With({"spec", each.field}, FromJson(each.value));
     for (const char* id : {"services/ingress/longest-path-wins-then-exact", "services/traffic/reaches-all-ready-pods",
                            "apps/replicaset/replaces-a-deleted-pod", "pods/probes/liveness-failure-restarts",
-                           "scheduling/assign/picks-up-pods-without-node"}) {
+                           "scheduling/assign/picks-up-pods-without-node", "documented/pod-dns/long-host-name"}) {
       EXPECT_EQ(EffectOfAdmission(Admitted(id, made)), "") << id << " with " << each.value;
     }
     if (each.affected == nullptr) continue;

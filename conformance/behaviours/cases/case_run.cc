@@ -4,6 +4,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/cases/actions.h"
+#include "conformance/behaviours/objects.h"
 #include "conformance/cases.h"
 #include "conformance/selection.h"
 #include "conformance/test_image.h"
@@ -176,6 +177,10 @@ class CaseRun {
     (void)t_.ns();
     std::optional<Context::ApiResult> result;
     t_.As(IdentityOf(step["as"]), [&] { result = actions_.Do(step); });
+    const bool is_refused = step["as"]["anonymous"].AsBool() && !result->ok() && result->error().code() == 401;
+    // The bundled cluster always accepts them, so there this is a failure.
+    if (is_refused && step["status"] != Value(401) && IsRemote(t_))
+      t_.NotApplicable("the API server does not accept anonymous requests for this path");
     return *result;
   }
 
