@@ -174,6 +174,10 @@ std::vector<Value> StepsWithin(const Value& group) {
 
 bool Cites(const Value& step) { return step.Has("cites") || std::ranges::any_of(step["steps"].items(), Cites); }
 
+bool StartsServer(const Value& step) {
+  return step.Has("webhook") || step.Has("server") || std::ranges::any_of(step["steps"].items(), StartsServer);
+}
+
 std::string_view VerbOf(const Value& step) {
   const auto* verb = std::ranges::find_if(kVerbs, [&](std::string_view key) { return step.Has(key); });
   return verb == kVerbs.end() ? "" : *verb;

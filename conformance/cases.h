@@ -33,6 +33,8 @@ inline constexpr std::string_view kCaseSource = "https://kubernetes.io/docs/";
 std::vector<api::Value> StepsWithin(const api::Value& group);
 // Whether a case or a step, or any step within it, cites a statement.
 bool Cites(const api::Value& step);
+// Whether the step or the case starts a server that the API server calls.
+bool StartsServer(const api::Value& step);
 // The key that says what a step does; "" if it only evaluates expressions.
 std::string_view VerbOf(const api::Value& step);
 

@@ -169,7 +169,8 @@ bool KeepsRunning(const Value& pod, const std::set<std::string>& sidecars) {
 
 std::string EffectOfSidecars(const FailedTest& test, const std::set<std::string>& sidecars) {
   if (!test.failure.IsTimeout()) return "";
-  const bool needs_end = IsAmong(kNeedFinishedPods, test.id);
+  // Cases wait for the phase of a pod, and not for the state of its container.
+  const bool needs_end = IsAmong(kNeedFinishedPods, test.id) || IsCase(test.id);
   for (const Value& pod : test.pods) {
     const std::string name = pod["metadata"]["name"].str();
     if (needs_end && KeepsRunning(pod, sidecars))

@@ -60,10 +60,6 @@ bool PullsMissingImage(const Entry& entry) {
   return RunsPods(entry) && kCases.contains(entry.id);
 }
 
-bool StartsServer(const api::Value& step) {
-  return step.Has("webhook") || step.Has("server") || std::ranges::any_of(step["steps"].items(), StartsServer);
-}
-
 // Another cluster reaches the server of a case through a pod.
 bool CaseRunsRelay(const Entry& entry) {
   const auto found = BuiltinCases().by_id.find(entry.id);

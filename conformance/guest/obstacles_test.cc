@@ -162,6 +162,7 @@ TEST(EffectOfAdmission, IncludesASidecarThatShowsItsSymptom) {
   const Value outliving = WithContainerStatuses(pod, R"([{"name": "c", "state": {"terminated": {"exitCode": 0}}},
       {"name": "proxy", "ready": true, "state": {"running": {}}}])");
   EXPECT_THAT(EffectOfAdmission(Admitted("batch/job/a", outliving)), HasSubstr("keeps pod p running"));
+  EXPECT_THAT(EffectOfAdmission(Admitted("documented/a/b", outliving)), HasSubstr("keeps pod p running"));
   EXPECT_EQ(EffectOfAdmission(Admitted("services/traffic/a", outliving)), "");
   const auto waiting = [&](const std::string& reason) {
     return WithContainerStatuses(pod, R"([{"name": "proxy", "state": {"waiting": {"reason": ")" + reason + R"("}}}])");
