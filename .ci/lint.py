@@ -23,7 +23,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "769663b2afe23b3f0ab5a61be736767ec2fc65b1"
+CLEAN = "7fdd7e3b205443c9aecb1e0876be43ef482c0d00"
 CLANG_TIDY = "clang-tidy-14"
 
 
