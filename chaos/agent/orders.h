@@ -49,6 +49,8 @@ struct AgentReport {
   bool lacks_kubelet = false;                // the kubelet is not a process of its own
   bool shares_machine = false;               // the node is a container, or a node of the bundled cluster
   std::vector<std::string> namespaces = {};  // to which the agent is limited, sorted; empty for no limit
+  // See LoadPerCpu. Agents of earlier versions report none, and do not know the fault stall-connections.
+  std::optional<double> load = {};
 };
 // `now` is the time of the agent's last sign of life.
 api::Value ToLease(const std::string& node, const AgentReport& report, WallTime now);

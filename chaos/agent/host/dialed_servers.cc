@@ -75,8 +75,7 @@ std::set<TcpPeer> CapturedPeers(const Fd& capture) {
 
 // Returns "" for a loopback address.
 std::string TextOf(const TcpPeer& peer) {
-  const std::string mapped = std::string(10, '\0') + "\xff\xff";
-  const std::string bytes = peer.first.starts_with(mapped) ? peer.first.substr(mapped.size()) : peer.first;
+  const std::string& bytes = peer.first;
   std::array<char, INET6_ADDRSTRLEN> text{};
   inet_ntop(bytes.size() == 4 ? AF_INET : AF_INET6, bytes.data(), text.data(), text.size());
   const std::string address = text.data();

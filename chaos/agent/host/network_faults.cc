@@ -20,6 +20,8 @@ namespace {
 
 constexpr int kDnsPort = 53;
 constexpr Duration kDrainTime = 5s;
+// Each one needs several rules for each peer.
+constexpr size_t kMostStalledConnections = 200;
 
 std::string NetworkOf(int pid) { return "/proc/" + std::to_string(pid) + "/ns/net"; }
 
@@ -100,6 +102,7 @@ class HitNetworks : public HostFault {
     if (!packets.ok()) return packets.status();
     packets->own_node = own_node;
     may_have_hit_others_ = may_have_hit_others_ || own_node.empty();
+    if (fault_.kind == FaultKind::kStallConnections) return Stall(place, *packets, record);
     if (!place.program.empty() && fault_.kind == FaultKind::kBandwidth && packets->direction == Direction::kBoth) {
       // Each direction has the whole rate, and so its own queue.
       packets->direction = Direction::kIn;
@@ -142,6 +145,14 @@ class HitNetworks : public HostFault {
       const auto others = rules.Others();
       return others.ok() && *others > 0;
     });
+  }
+
+  Status Stall(const IptablesPlace& place, PacketFault packets, UndoRecord& record) {
+    const auto peers = ParsePeers(packets.peer);
+    if (!peers.ok()) return peers.status();
+    packets.connections = OpenConnectionsWith(place.network, *peers, packets.port);
+    packets.connections.resize(std::min(packets.connections.size(), kMostStalledConnections));
+    return packets.connections.empty() ? Status::Ok() : Hit(place, packets, record);
   }
 
   Status Hit(const IptablesPlace& place, PacketFault packets, UndoRecord& record) {

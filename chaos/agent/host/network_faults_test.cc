@@ -70,6 +70,34 @@ TEST_P(PacketFaultsTest, HitEachOfSeveralPeersAndNoOther) {
   EXPECT_EQ(Receive(server_), "healed");
 }
 
+TEST_P(PacketFaultsTest, StallOnlyTheConnectionsThatWereOpen) {
+  Begin(kCustomer, {.kind = kStallConnections});
+  EXPECT_THAT(network_->Connect(kCustomer, kShop, 80), HasSubstr("10.244.2.2 saw"));
+  const Fd client = Dial(80);
+  const Fd server = network_->AcceptAt(kShop);
+  Begin(kCustomer, {.kind = kStallConnections, .peer = "192.0.2.0/24"});
+  Send(client, "passes");
+  EXPECT_EQ(Receive(server), "passes");
+  Begin(kCustomer, {.kind = kStallConnections, .peer = "10.244.2.0/24"});
+  Send(client, "late");
+  EXPECT_THAT(AwaitEffect(), ::testing::StartsWith("hit "));
+  EXPECT_THAT(network_->Connect(kCustomer, kShop, 80), HasSubstr("10.244.2.2 saw"));
+  EXPECT_THAT(Receive(server, MSG_DONTWAIT), ::testing::StartsWith("["));
+  End();
+  EXPECT_EQ(Receive(server), "late");
+}
+
+TEST_P(PacketFaultsTest, StallAsManyConnectionsAsAPoolHas) {
+  std::vector<Fd> ends;
+  for (int i = 0; i < 200; ++i) {
+    ends.push_back(Dial(80));
+    ends.push_back(network_->AcceptAt(kShop));
+  }
+  Begin(kCustomer, {.kind = kStallConnections, .peer = std::string("192.0.2.1,192.0.2.2,192.0.2.3,") + kShop});
+  Send(ends.front(), "lost");
+  EXPECT_THAT(AwaitEffect(), ::testing::StartsWith("hit "));
+}
+
 TEST_P(PacketFaultsTest, PassOnceTheirProcessHasEnded) {
   Begin(kCustomer, {.kind = kPartition});
   fault_.reset();  // and nobody reads the journal

@@ -53,7 +53,7 @@ int BindQueue(const Fd& socket, int queue, FaultKind kind) {
   const nfqnl_msg_config_params content{htonl(whole ? kLargestPacket : kIpHeader), NFQNL_COPY_PACKET};
   using enum fixtures::FaultKind;
   // Packets that overflow the queue pass, unless the fault would drop them anyway.
-  const bool drops = kind == kPartition || kind == kDns || kind == kBandwidth;
+  const bool drops = kind == kPartition || kind == kStallConnections || kind == kDns || kind == kBandwidth;
   const uint32_t flags = (drops ? 0 : NFQA_CFG_F_FAIL_OPEN) | NFQA_CFG_F_UID_GID | (whole ? 0 : NFQA_CFG_F_GSO);
   request.Put(NFQA_CFG_CMD, &bind, sizeof bind);
   request.Put(NFQA_CFG_PARAMS, &content, sizeof content);

@@ -37,7 +37,17 @@ std::vector<PacketMatch> ByServerPorts(PacketMatch match, const PacketFault& fau
   return matches;
 }
 
+std::vector<PacketMatch> ByConnections(PacketMatch match, const PacketFault& fault) {
+  match.protocol = kTcp;
+  std::vector<PacketMatch> matches;
+  matches.reserve(fault.connections.size());
+  for (const auto [local, remote] : fault.connections)
+    matches.push_back(WithRemotePort(WithLocalPort(match, local), remote));
+  return matches;
+}
+
 std::vector<PacketMatch> ByPort(PacketMatch match, const PacketFault& fault) {
+  if (!fault.connections.empty()) return ByConnections(match, fault);
   if (!fault.ports.empty()) return ByServerPorts(match, fault);
   if (fault.reset) match.protocol = kTcp;
   if (fault.port == 0) return {match};
@@ -56,6 +66,14 @@ std::vector<PacketMatch> ByPort(PacketMatch match, const PacketFault& fault) {
 }
 
 }  // namespace
+
+bool Peer::Contains(const std::string& other) const {
+  if (other.size() != address.size()) return address.empty();
+  for (size_t i = 0; i < other.size(); ++i) {
+    if ((other[i] & mask[i]) != address[i]) return false;
+  }
+  return true;
+}
 
 Result<Peer> ParsePeer(const std::string& text) {
   if (text.empty()) return Peer();

@@ -28,6 +28,12 @@ struct MeshProxy {
   bool operator==(const MeshProxy&) const = default;
 };
 
+struct ConnectionPorts {
+  int local = 0;
+  int remote = 0;
+  bool operator==(const ConnectionPorts&) const = default;
+};
+
 struct PacketFault {
   std::string peer;            // addresses or ranges of version 4 or 6, with commas between them; "": all
   int port = 0;                // at either end; 0: all
@@ -39,6 +45,7 @@ struct PacketFault {
   std::vector<std::string> links;
   std::vector<int> ports;  // selects the TCP packets of the node's servers at these ports instead, also on loopback
   bool answers = false;    // selects what the node and its pods receive from `port` instead, wherever the server is
+  std::vector<ConnectionPorts> connections;  // selects the packets of these TCP connections instead
   std::optional<MeshProxy> mesh;
   Direction direction = Direction::kBoth;
   int redirect = 0;      // leads TCP connections for `port` to this local port; 0: none
@@ -52,6 +59,7 @@ struct Peer {
   std::string address;  // 4 or 16 bytes; none: all
   std::string mask;
   bool is_v6() const { return address.size() == 16; }
+  bool Contains(const std::string& other) const;
 };
 Result<Peer> ParsePeer(const std::string& text);
 // At least one: "" is the peer without an address.

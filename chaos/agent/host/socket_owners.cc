@@ -3,6 +3,7 @@
 #include <netinet/tcp.h>
 #include <sys/stat.h>
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <charconv>
@@ -67,7 +68,8 @@ std::string AddressBytes(std::string_view hex) {
     std::from_chars(hex.data(), hex.data() + 8, word, 16);
     bytes.append(std::bit_cast<std::array<char, 4>>(word).data(), 4);
   }
-  return bytes;
+  const std::string mapped = std::string(10, '\0') + "\xff\xff";
+  return bytes.starts_with(mapped) ? bytes.substr(mapped.size()) : bytes;
 }
 
 std::set<uint64_t> SparedSocketInodes() {
@@ -105,6 +107,18 @@ std::set<uint64_t> OpenConnectionsTo(const std::string& network, const PacketFau
     if (socket.is_established && port == fault.port && socket.inode != 0) inodes.insert(socket.inode);
   }
   return inodes;
+}
+
+std::vector<ConnectionPorts> OpenConnectionsWith(const std::string& network, const std::vector<Peer>& peers, int port) {
+  std::vector<ConnectionPorts> open;
+  for (const TcpSocket& socket : TcpSocketsIn(network)) {
+    const std::string address = AddressBytes(socket.remote_address);
+    const bool has_port = port == 0 || port == socket.local_port || port == socket.remote_port;
+    if (socket.is_established && has_port &&
+        std::ranges::any_of(peers, [&](const Peer& peer) { return peer.Contains(address); }))
+      open.push_back({socket.local_port, socket.remote_port});
+  }
+  return open;
 }
 
 std::set<TcpPeer> OpenOutgoingConnections(const std::string& network) {

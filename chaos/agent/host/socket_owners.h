@@ -16,6 +16,9 @@ std::vector<PacketMatch> AgentConnections(const std::string& network);
 // The inodes of the established connections to the fault's port, in its direction. Its peers are not considered.
 std::set<uint64_t> OpenConnectionsTo(const std::string& network, const PacketFault& fault);
 
+// The established connections with these peers, and with `port` at either end unless it is 0.
+std::vector<ConnectionPorts> OpenConnectionsWith(const std::string& network, const std::vector<Peer>& peers, int port);
+
 using TcpPeer = std::pair<std::string, int>;  // the 4 or 16 bytes of an address, and a port
 // The other ends of the connections that were not accepted from a listening socket, including those in TIME_WAIT.
 std::set<TcpPeer> OpenOutgoingConnections(const std::string& network);

@@ -50,6 +50,7 @@ PROCESSES = {
 PROGRAMS = PROCESSES | {"clock-strobe": Row(host.has_jumping_clock, {"amount": "1m"})}
 POD = PACKETS | PROGRAMS | {
     "kill": Row(host.was_killed("Error"), {"for": "1s"}, once=True),
+    "stall-connections": Row(network.stalls_open_connection),
     "oom-kill": Row(host.was_killed("OOMKilled"), {"for": "5s"}, once=True),
     "cpu": Row(host.has_busy_process, {"size": 1}),
     "memory": Row(host.uses_memory(100), {"size": "100Mi"}),

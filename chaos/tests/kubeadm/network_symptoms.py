@@ -171,6 +171,22 @@ def loses_connection(subject: Subject) -> bool:
     return True
 
 
+def stalls_open_connection(subject: Subject) -> bool:
+    """Whether the connection that an earlier call has left open is silent, while a new one works."""
+    if not subject.open_ends:
+        with subject.socket_outside() as server:
+            server.bind((OUTSIDE_ADDRESS, 0))
+            server.listen()
+            client = subject.socket_inside()
+            client.connect(server.getsockname())
+            subject.open_ends = client, server.accept()[0]
+    client, accepted = subject.open_ends
+    client.sendall(b"x")
+    if select.select([accepted], [], [], 2)[0]:
+        return not accepted.recv(1000)
+    return len(get(subject).body) == 4096
+
+
 @dataclasses.dataclass
 class Response:
     text: str = ""

@@ -51,6 +51,7 @@ class Subject:
     pod: "Subject | None" = dataclasses.field(default=None, repr=False)  # a test pod on the node
     earlier_pid: int = 0
     connection: socket.socket | None = None  # one that a symptom keeps open
+    open_ends: tuple[socket.socket, socket.socket] | None = None  # the same, for one that the subject has opened
 
     def processes_of_node(self) -> list[int]:
         cgroup = f"/kubeadm-{self.cluster.directory.name}-{self.node[-1]}"

@@ -84,7 +84,8 @@ Status CheckAbility(const NodeBreakPlan& plan, const std::string& node, const Ag
 
 Status CheckCandidate(const NodeBreakPlan& plan, const Candidate& candidate, const AgentReport& agent) {
   if (Status allowed = CheckLimit(plan, candidate.object, agent); !allowed.ok()) return allowed;
-  if (!agent.clock && HitsNetwork(plan.fault.kind) && candidate.object["spec"]["hostNetwork"].AsBool()) {
+  if ((!agent.clock && HitsNetwork(plan.fault.kind) && candidate.object["spec"]["hostNetwork"].AsBool()) ||
+      (!agent.load && plan.fault.kind == FaultKind::kStallConnections)) {
     return Unable("the agent on " + candidate.node + " is too old for this fault; " + kHowToInstall);
   }
   if (agent.shares_machine && plan.on_nodes && plan.fault.kind == FaultKind::kMemory) {
