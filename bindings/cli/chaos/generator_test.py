@@ -105,6 +105,12 @@ class Generator(unittest.TestCase):
             self.assertEqual((batch["results"], batch["error"]), ("xxxxx" if error else ".....", error))
             self.assertEqual(batch["redirects"], 5 if path == "/account" else 0)
 
+    def test_a_response_must_contain_the_expected_text(self):
+        self.serve()
+        for text, failed in (b"ok", 0), (b"Portland", 5):
+            [batch] = self.send(requests=[{"expect": base64.b64encode(text).decode()}])
+            self.assertEqual((batch["failed"], batch["rejected"], batch["bytes"]), (failed, failed, 10 - 2 * failed))
+
     def test_keeps_its_rate_while_no_request_returns(self):
         self.serve()
         [batch] = self.send("--path=/hang", "--rate=10", connections="persistent")

@@ -42,11 +42,21 @@ GuardedTraffic::GuardedTraffic(fixtures::Cluster& cluster, const cli::Ground& gr
 
 Status GuardedTraffic::Start(const std::string& name, const std::vector<Objective>& objectives,
                              const ReadVariable& variable) {
+  const Status opened = Open(name);
+  return opened.ok() ? pod_.Start(objectives, variable) : opened;
+}
+
+Status GuardedTraffic::Launch(const std::string& name, const ReadVariable& variable) {
+  const Status opened = Open(name);
+  return opened.ok() ? pod_.Launch(variable) : opened;
+}
+
+Status GuardedTraffic::Open(const std::string& name) {
   const auto journal = OpenJournalOfPod(cluster_, name, pod_.manifest(), id_);
   if (!journal.ok()) return journal.status();
   journal_ = *journal;
   stop_.ReadJournal(JournalOf(id_, journal->ns));
-  return pod_.Start(objectives, variable);
+  return Status::Ok();
 }
 
 Status GuardedTraffic::Remove() {

@@ -27,6 +27,8 @@ class GuardedTraffic {
 
   // `chaos stop` knows the traffic by `name`.
   Status Start(const std::string& name, const std::vector<Objective>& objectives, const ReadVariable& variable);
+  // See TrafficPod::Launch.
+  Status Launch(const std::string& name, const ReadVariable& variable);
   // The error says what is left.
   Status Remove();
 
@@ -37,6 +39,8 @@ class GuardedTraffic {
   const std::string& journal_namespace() const { return journal_->ns; }
 
  private:
+  Status Open(const std::string& name);
+
   fixtures::Cluster& cluster_;
   const std::vector<std::string> avoided_nodes_;
   const std::string id_;

@@ -34,6 +34,7 @@ struct CallResult {
   bool is_cut = false;      // the connection was closed while the server was processing the request
   bool is_unknown = false;  // the response to a query says nothing about the workload
   bool timed_out = false;
+  int64_t bytes = 0;  // of the body
 };
 
 // One request. Destroying it cancels it.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/agent/host/host_names.h"
+#include "chaos/agent/host/node_load.h"
 #include "chaos/experiments/host/generator/steady_load.h"
 #include "reference/base/network_error.h"
 #include "reference/base/strings.h"
@@ -151,6 +152,7 @@ class Generator : public runtime::Actor {
     if (settings_.requests.size() > 1 || request_.may_be_redirected) print_(TrafficLog::LineOf(request_));
     load_.emplace(env_, settings_, *caller_, addresses_, [this](TrafficBatch batch) {
       batch.error = Shown(batch.error);
+      batch.load = LoadPerCpu();
       print_(batch.ToLine());
     });
   }

@@ -15,7 +15,7 @@ using transport::ClientCore;
 // 9112, section 9.3.1). A connection that ends later than this was not idle.
 constexpr Duration kIdleCloseWindow = 100ms;
 constexpr int kMostRepeats = 2;
-constexpr size_t kLargestQueryResult = 1 << 20;
+constexpr size_t kLargestReadBody = 1 << 20;
 constexpr char kBoolHint[] = "it must be 1 or 0, as with `< bool 10`";
 
 // grpc.health.v1.HealthCheckResponse{status: SERVING}
@@ -44,7 +44,9 @@ class HttpTrafficCall : public TrafficCall, private transport::ClientCallEvents 
   }
 
   void OnData(std::string_view bytes) override {
-    const size_t kept = kind_.is_query ? kLargestQueryResult : kind_.protocol == Protocol::kGrpc ? 16 : 0;
+    const bool is_read = kind_.is_query || !kind_.expected.empty();
+    const size_t kept = is_read ? kLargestReadBody : kind_.protocol == Protocol::kGrpc ? 16 : 0;
+    bytes_ += std::ssize(bytes);
     body_ += bytes.substr(0, kept - body_.size());
   }
 
@@ -67,8 +69,11 @@ class HttpTrafficCall : public TrafficCall, private transport::ClientCallEvents 
     if (kind_.is_query) return JudgeQuery();
     const bool is_good = kind_.status == 0 ? status_ < 400 : status_ == kind_.status;
     if (!is_good) return {.error = "HTTP status " + std::to_string(status_), .status = status_};
-    if (kind_.status != 0 || status_ / 100 != 3 || status_ == 304) return {.status = status_};
-    return {.status = status_, .is_redirect = true, .location = std::string(headers_.Get("location"))};
+    if (kind_.status == 0 && status_ / 100 == 3 && status_ != 304)
+      return {.status = status_, .is_redirect = true, .location = std::string(headers_.Get("location"))};
+    if (body_.find(kind_.expected) == std::string::npos)
+      return {.error = "the response lacks the expected text", .status = status_};
+    return {.status = status_, .bytes = bytes_};
   }
 
   // Source: https://prometheus.io/docs/prometheus/latest/querying/api/#format-overview
@@ -114,6 +119,7 @@ class HttpTrafficCall : public TrafficCall, private transport::ClientCallEvents 
   int status_ = 0;
   wire::Headers headers_;
   std::string body_;
+  int64_t bytes_ = 0;
   Alive alive_;
 };
 

@@ -69,6 +69,7 @@ void SteadyLoad::Record(const TrafficCall& call) {
   if (result.error.empty()) {
     batch_.slowest = std::max(batch_.slowest, result.latency);
     batch_.latencies.Add(result.latency);
+    batch_.bytes += result.bytes;
     batch_.redirects += result.is_redirect ? 1 : 0;
   } else {
     if (batch_.failed++ == 0) {

@@ -137,6 +137,10 @@ properties:
                   minimum: 200
                   maximum: 599
                   description: The only status code that is a success.
+                expect:
+                  type: string
+                  minLength: 1
+                  description: A text that the first MiB of each response body must contain.
                 version:
                   type: string
                   enum: ["1.1", "2"]

@@ -70,6 +70,7 @@ Status CheckRequest(const TrafficSpec& spec) {
   if (spec.protocol != Protocol::kGrpc) {
     const bool is_word = std::ranges::all_of(spec.method, [](char c) { return c >= 'A' && c <= 'Z'; });
     if (!is_word || spec.method == "CONNECT") return BadSetting("method", "expected a method such as POST");
+    if (spec.method == "HEAD" && !spec.expected.empty()) return BadSetting("expect", "a response to HEAD has no body");
     if (spec.method.empty() || spec.method == "GET" || spec.method == "HEAD" || !spec.path.empty()) return Status::Ok();
     return BadSetting("method", spec.method + " may change data, so it needs a path");
   }
@@ -140,6 +141,7 @@ Result<TrafficSpec> TrafficSpec::Parse(const Value& text, const std::string& def
                    .path = call["path"].str(),
                    .body = call["body"].str(),
                    .status = call["status"].AsInt(),
+                   .expected = call["expect"].str(),
                    .health_service = call["healthService"].str(),
                    .headers = ByLowerName(call["headers"]),
                    .header_secret = call["headersFrom"]["secret"].str(),

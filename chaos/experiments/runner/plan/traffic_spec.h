@@ -33,8 +33,9 @@ struct TrafficSpec {
   std::string version;  // of HTTP: "1.1", "2" or ""
   std::string method;   // "POST", or "/shop.Cart/Get" for gRPC
   std::string path;
-  std::string body;    // for gRPC, the encoded message
-  int64_t status = 0;  // 0: any below 400
+  std::string body;      // for gRPC, the encoded message
+  int64_t status = 0;    // 0: any below 400
+  std::string expected;  // a text in the body of each HTTP response
   std::string health_service;
   std::map<std::string, std::string> headers;
   std::string header_secret;

@@ -21,6 +21,7 @@ TrafficRequest TrafficRequest::FromValue(const Value& value) {
                          .path = std::string(value["path"].AsString("/")),
                          .body = Base64Decode(value["body"].AsString()).value_or(""),
                          .status = value["status"].AsInt(),
+                         .expected = Base64Decode(value["expect"].AsString()).value_or(""),
                          .may_be_redirected = value["mayBeRedirected"].AsBool(),
                          .is_health_check = value["isHealthCheck"].AsBool(),
                          .is_query = value["isQuery"].AsBool()};
@@ -38,6 +39,7 @@ Value TrafficRequest::ToValue() const {
               {"path", path},
               {"body", Base64Encode(body)},
               {"status", status},
+              {"expect", Base64Encode(expected)},
               {"mayBeRedirected", may_be_redirected},
               {"isHealthCheck", is_health_check},
               {"isQuery", is_query}});
@@ -59,7 +61,7 @@ std::string TrafficRequest::Url(const std::string& host) const {
 
 bool TrafficRequest::is_basic() const {
   return protocol == Protocol::kTcp || (protocol == Protocol::kHttp && !tls && version != "2" && method == "GET" &&
-                                        body.empty() && status == 0 && !is_query);
+                                        body.empty() && status == 0 && expected.empty() && !is_query);
 }
 
 Value GeneratorSettings::Extras() const {

@@ -24,6 +24,7 @@ struct TrafficRequest {
   std::string path = "/";
   std::string body;
   int64_t status = 0;
+  std::string expected;            // a text in the response's body
   bool may_be_redirected = false;  // the user has not chosen the path, so that of a redirect may replace it
   bool is_health_check = false;    // it may succeed without any of the application's real work
   bool is_query = false;           // of Prometheus; it succeeds if all its values are 1

@@ -67,6 +67,7 @@ TrafficRequest HttpRequestOf(const TrafficSpec& spec, bool tls) {
           .path = spec.path.empty() ? "/" : spec.path,
           .body = spec.body,
           .status = spec.status,
+          .expected = spec.expected,
           .may_be_redirected = spec.path.empty() && spec.status == 0};
 }
 
@@ -87,7 +88,7 @@ std::vector<TrafficRequest> RequestsFor(const TrafficSpec& spec, const Value& po
     if (may_be_grpc && hints.is_grpc) requests.push_back(GrpcRequest(spec, hints, tls));
     TrafficRequest http = HttpRequestOf(spec, tls);
     if (may_be_http) requests.push_back(http);
-    if (may_be_http && spec.path.empty() && hints.probe_path.size() > 1) {
+    if (may_be_http && spec.path.empty() && spec.expected.empty() && hints.probe_path.size() > 1) {
       requests.push_back({.tls = tls, .version = spec.version, .path = hints.probe_path, .is_health_check = true});
     }
     if (may_be_grpc && !hints.is_grpc) requests.push_back(GrpcRequest(spec, hints, tls));

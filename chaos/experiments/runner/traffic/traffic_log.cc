@@ -23,20 +23,23 @@ int64_t BucketOf(Duration latency) {
 TrafficBatch BatchOf(const Value& line) {
   const auto duration = [&](const char* key) { return std::chrono::milliseconds(line[key].AsInt()); };
   const std::string results = line["results"].str();
-  return {.from = duration("fromMs"),
-          .to = duration("toMs"),
-          .results = results,
-          .error = reports::Printable(line["error"].str()),
-          .slowest = duration("slowestMs"),
-          .pause = duration("pauseMs"),
-          .redirects = line["redirects"].AsInt(),
-          .requests = line["requests"].AsInt(std::ssize(results)),
-          .failed = line["failed"].AsInt(std::ranges::count(results, 'x')),
-          .cut = line["cut"].AsInt(),
-          .rejected = line["rejected"].AsInt(),
-          .latencies = Latencies::FromValue(line["latencies"]),
-          .generation = 1 + (line.Has("redirects") ? 1 : 0) + (line.Has("requests") ? 1 : 0),
-          .timed_out = line["timedOut"].AsBool()};
+  return {
+      .from = duration("fromMs"),
+      .to = duration("toMs"),
+      .results = results,
+      .error = reports::Printable(line["error"].str()),
+      .slowest = duration("slowestMs"),
+      .pause = duration("pauseMs"),
+      .redirects = line["redirects"].AsInt(),
+      .requests = line["requests"].AsInt(std::ssize(results)),
+      .failed = line["failed"].AsInt(std::ranges::count(results, 'x')),
+      .cut = line["cut"].AsInt(),
+      .rejected = line["rejected"].AsInt(),
+      .latencies = Latencies::FromValue(line["latencies"]),
+      .generation = 1 + (line.Has("redirects") ? 1 : 0) + (line.Has("requests") ? 1 : 0) + (line.Has("bytes") ? 1 : 0),
+      .timed_out = line["timedOut"].AsBool(),
+      .bytes = line["bytes"].AsInt(),
+      .load = static_cast<double>(line["loadPercent"].AsInt()) / 100};
 }
 
 }  // namespace
@@ -89,6 +92,8 @@ std::string TrafficBatch::ToLine() const {
                           {"failed", failed},
                           {"cut", cut},
                           {"rejected", rejected},
+                          {"bytes", bytes},
+                          {"loadPercent", static_cast<int64_t>(load * 100)},
                           {"latencies", latencies.ToValue()}}));
 }
 
@@ -134,6 +139,8 @@ Measurement Measure(std::span<const TrafficBatch> batches) {
     sum.redirects += batch.redirects;
     sum.cut += batch.cut;
     sum.rejected += batch.rejected;
+    sum.bytes += batch.bytes;
+    sum.load = std::max(sum.load, batch.load);
     sum.latencies.Add(batch.latencies);
     sum.generation = std::min(sum.generation, batch.generation);
     if (sum.error.empty()) {

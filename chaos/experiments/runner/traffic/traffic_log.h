@@ -43,9 +43,11 @@ struct TrafficBatch {
   int64_t rejected = 0;  // failures with a response; of a query, those with the value 0
   Latencies latencies;   // of the successes
   // 1: a generator that neither counts redirects nor notices connections that are closed at once. 2: one that knows
-  // only plain GET requests and handshakes, on new connections.
-  int generation = 3;
+  // only plain GET requests and handshakes, on new connections. 3: one that ignores the bodies of responses.
+  int generation = 4;
   bool timed_out = false;  // the first failure did
+  int64_t bytes = 0;       // in the bodies of the successes
+  double load = 0;         // of the node; see LoadPerCpu
 
   std::string ToLine() const;
 };
@@ -73,10 +75,14 @@ struct Measurement {
   int64_t cut = 0;
   int64_t rejected = 0;
   Latencies latencies;
-  int generation = 3;
+  int generation = 4;
   bool left_its_node = false;  // the traffic has bypassed the Service's internalTrafficPolicy: Local
   bool timed_out = false;      // the first failure did
+  int64_t bytes = 0;
+  double load = 0;  // the highest one
 
+  // The average size of the bodies of successes.
+  int64_t BodySize() const { return requests > failed ? bytes / (requests - failed) : 0; }
   // The figures that audit.json has.
   api::Value ToValue() const;
 };

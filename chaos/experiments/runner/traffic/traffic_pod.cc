@@ -41,6 +41,14 @@ TrafficPod::TrafficPod(fixtures::Cluster& cluster, TrafficRoute route, TrafficPl
 client::ObjectRef TrafficPod::ref() const { return client::RefTo(client::kPods, manifest_); }
 
 Status TrafficPod::Start(const std::vector<Objective>& objectives, const ReadVariable& read) {
+  if (Status launched = Launch(read); !launched.ok()) return launched;
+  if (Status able = CheckGeneration(objectives); !able.ok()) return able;
+  const auto basic = std::ranges::find_if(route_.requests, &TrafficRequest::is_basic);
+  request_ = log_.request.value_or(log_.batches.front().generation < 3 ? *basic : route_.requests.front());
+  return MeasureBaseline(objectives);
+}
+
+Status TrafficPod::Launch(const ReadVariable& read) {
   if (Status created = Create(read); !created.ok()) return created;
   const Status chosen = Await(kTrafficPodStartTime, [&] { return !log_.refusal.empty() || !log_.batches.empty(); });
   if (!chosen.ok()) return chosen;
@@ -55,10 +63,7 @@ Status TrafficPod::Start(const std::vector<Objective>& objectives, const ReadVar
             "no request works without any fault (" + log_.refusal +
                 "); check the port, the path, credentials and NetworkPolicies, or run a client's command"};
   }
-  if (Status able = CheckGeneration(objectives); !able.ok()) return able;
-  const auto basic = std::ranges::find_if(route_.requests, &TrafficRequest::is_basic);
-  request_ = log_.request.value_or(log_.batches.front().generation < 3 ? *basic : route_.requests.front());
-  return MeasureBaseline(objectives);
+  return Status::Ok();
 }
 
 Status TrafficPod::Create(const ReadVariable& read) {
@@ -81,10 +86,11 @@ Status TrafficPod::CheckGeneration(const std::vector<Objective>& objectives) con
   const bool needs_more = std::ranges::none_of(route_.requests, &TrafficRequest::is_basic) || !spec().headers.empty() ||
                           !spec().header_secret.empty() || !spec().header_variables.empty() ||
                           spec().connections == "persistent" || !objectives.empty();
-  if (log_.batches.front().generation >= 3 || !needs_more) return Status::Ok();
-  return {Code::kFailedPrecondition, "the image " + spec().image +
-                                         " is of an earlier release, which sends only plain GET requests; "
-                                         "`kubeproof chaos agent install` builds a new one"};
+  const int generation = log_.batches.front().generation;
+  if (generation >= (!spec().expected.empty() ? 4 : needs_more ? 3 : 1)) return Status::Ok();
+  return {Code::kFailedPrecondition, "the image " + spec().image + " is of an earlier release, which " +
+                                         (generation < 3 ? "sends only plain GET requests" : "ignores bodies") +
+                                         "; `kubeproof chaos agent install` builds a new one"};
 }
 
 Status TrafficPod::MeasureBaseline(const std::vector<Objective>& objectives) {

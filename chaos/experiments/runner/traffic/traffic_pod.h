@@ -36,6 +36,8 @@ class TrafficPod {
   // Creates the pod, and measures the baseline. kFailedPrecondition if that is too bad to judge any fault by the
   // objectives, or without any, by its failures. The caller deletes the pod.
   Status Start(const std::vector<Objective>& objectives, const ReadVariable& read);
+  // Only creates it, and waits for its first results. That suffices for a pod that adds load.
+  Status Launch(const ReadVariable& read);
   const Measurement& baseline() const { return baseline_; }
   // The request that the generator has found to work.
   const TrafficRequest& request() const { return request_; }
@@ -45,6 +47,8 @@ class TrafficPod {
   // Also waits until requests succeed as they did in the baseline.
   // kDeadlineExceeded if they do not; any other error means that results are missing.
   Status AwaitRecovery(Duration timeout, const TrafficRecovery& recovery = {});
+  // Reads the results that are known by now.
+  Status ReadLog();
   // Reads the log once without blocking, unless such a read is in progress. Any blocking call abandons it.
   void Refresh();
   // The results of all requests before this time are known.
@@ -68,7 +72,6 @@ class TrafficPod {
   std::span<const TrafficBatch> BatchesBetween(Time from, Time to) const;
   void RequestLog(const client::ObjectDone& done);
   Status TakeLog(const api::Value& response);
-  Status ReadLog();
   // Reads the log until `done` returns true. kDeadlineExceeded only if the log has kept growing.
   Status Await(Duration timeout, const std::function<bool()>& done);
 

@@ -58,7 +58,8 @@ TEST(Measure, RecognizesTheLogsOfEarlierReleases) {
   const auto generation = [](const std::string& line) { return Measure(TrafficLog::Parse(line).batches).generation; };
   EXPECT_EQ(generation(R"({"toMs": 1000, "results": ".."})"), 1);
   EXPECT_EQ(generation(R"({"toMs": 1000, "results": "..", "redirects": 0})"), 2);
-  EXPECT_EQ(generation(TrafficBatch{0s, 1s, ".."}.ToLine()), 3);
+  EXPECT_EQ(generation(TrafficBatch{0s, 1s, ".."}.ToLine()), 4);
+  EXPECT_EQ(generation(R"({"toMs": 1000, "results": "..", "redirects": 0, "requests": 2})"), 3);
 }
 
 TEST(Latencies, AreExactToTwoPercent) {
