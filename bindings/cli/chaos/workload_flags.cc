@@ -73,6 +73,7 @@ class TrafficFlags {
     parser.Boolean("tcp", &tcp_);
     parser.Text("path", &spec.path);
     parser.Text("method", &spec.method);
+    parser.Text("expect", &spec.expected);
     parser.Text("body-file", &body_file_);
     parser.Text("health-service", &spec.health_service);
     parser.List("header", &headers_);
@@ -122,17 +123,10 @@ class TrafficFlags {
 
   Status ChooseProtocol() {
     using enum chaos::Protocol;
-    const std::vector<std::string> of_requests = {"path",
-                                                  "method",
-                                                  "body-file",
-                                                  "health-service",
-                                                  "header",
-                                                  "header-from-env",
-                                                  "headers-from-secret",
-                                                  "tls-secret",
-                                                  "server-name",
-                                                  "connections",
-                                                  "ingress"};
+    const std::vector<std::string> of_requests = {
+        "path",           "method",      "expect",          "body-file",
+        "health-service", "header",      "header-from-env", "headers-from-secret",
+        "tls-secret",     "server-name", "connections",     "ingress"};
     if (!spec_.command.empty()) {
       spec_.protocol = kCommand;
       if (!parser_.Given("rate")) spec_.rate = chaos::kDefaultCommandRate;
@@ -149,8 +143,8 @@ class TrafficFlags {
     }
     const bool is_grpc =
         protocol_.starts_with("grpc") || spec_.method.starts_with('/') || !spec_.health_service.empty();
-    const bool is_http =
-        protocol_.starts_with('h') || !spec_.path.empty() || (!spec_.method.empty() && !spec_.method.starts_with('/'));
+    const bool is_http = protocol_.starts_with('h') || !spec_.path.empty() || !spec_.expected.empty() ||
+                         (!spec_.method.empty() && !spec_.method.starts_with('/'));
     if (is_grpc && is_http)
       return BadFlag("these flags mix HTTP and gRPC; a gRPC call is named like --method /shop.Cart/Get");
     spec_.protocol = is_grpc ? kGrpc : is_http || !body_file_.empty() ? kHttp : kUnknown;
@@ -201,7 +195,17 @@ Status TakeQuery(const Flags& parser, audit::AuditOptions& options) {
   traffic.protocol = chaos::Protocol::kHttp;
   traffic.rate = 1;
   return parser.CheckExceptions(
-      {.name = "with --query", .refuses = {"service", "ingress", "method", "body-file", "connections", "rate", "p99"}});
+      {.name = "with --query",
+       .refuses = {"service", "ingress", "method", "body-file", "connections", "rate", "p99", "expect", "peak-rate"}});
+}
+
+Status CheckPeakRate(const audit::AuditOptions& options) {
+  if (options.peak_rate <= options.traffic.rate)
+    return BadFlag("--peak-rate must be higher than --rate, which is " + std::to_string(options.traffic.rate));
+  chaos::TrafficSpec peak = options.traffic;
+  peak.rate = options.peak_rate;
+  const Status valid = peak.Check();
+  return valid.ok() ? valid : BadFlag("--peak-" + valid.message());
 }
 
 // The flags of the checks and their verdicts.
@@ -222,6 +226,7 @@ class OptionFlags {
     parser.DurationText("p99", &p99_);
     parser.Text("query", &options.query);
     parser.Text("prometheus", &options.prometheus);
+    parser.Integer("peak-rate", &options.peak_rate);
     parser.List("only", &options.checks);
     parser.List("dependency", &options.dependencies);
     parser.Boolean("optional-dependencies", &options.are_dependencies_optional);
@@ -235,6 +240,7 @@ class OptionFlags {
       if (Status valid = time.Apply(); !valid.ok()) return valid;
     }
     if (duration_ > 0s) options_.duration = duration_;
+    options_.must_survive_latency = parser_.Given("latency");
     if (budget_ > 0s) options_.budget = budget_;
     if (parser_.Given("recover-within") || !options_.query.empty()) options_.serve_within = options_.recover_within;
     return Status::Ok();
@@ -243,6 +249,7 @@ class OptionFlags {
   Status ApplyVerdicts() {
     if (Status valid = TakeQuery(parser_, options_); !valid.ok()) return valid;
     if (Status valid = TakeAbortCondition(abort_below_, options_); !valid.ok()) return valid;
+    if (Status valid = parser_.Given("peak-rate") ? CheckPeakRate(options_) : Status::Ok(); !valid.ok()) return valid;
     return TakeObjective(success_rate_, p99_, options_.objective);
   }
 
@@ -270,12 +277,13 @@ Status CheckAuditMode(const Flags& parser, const AuditCommand& command) {
     return BadFlag("--tolerate cannot be combined with --success-rate or --p99");
   std::vector<std::string> unused;
   if (!checks->contains(kSlowDependency)) unused.emplace_back("latency");
+  if (!checks->contains(kPeakTraffic)) unused.emplace_back("peak-rate");
   if (std::ranges::none_of(*checks, audit::HitsDependencies)) unused.emplace_back("dependency");
   if (std::ranges::none_of(*checks, [](auto check) { return HitsDependencies(check) && check != kSlowDependency; }))
     unused.emplace_back("optional-dependencies");
   if (std::ranges::none_of(*checks, audit::ReplacesDependencies)) unused.emplace_back("replace-dependencies");
   if (std::ranges::none_of(*checks, audit::Widens) && !checks->contains(kDrain) && !checks->contains(kSlowPod) &&
-      options.query.empty())
+      !checks->contains(kPeakTraffic) && options.query.empty())
     unused.emplace_back("duration");
   const Status checked = parser.CheckExceptions({.name = "with these checks", .ignores = unused});
   if (!checked.ok() || !command.plan) return checked;

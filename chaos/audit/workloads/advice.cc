@@ -272,7 +272,52 @@ Advice AdviceOnRecovery(Weakness weakness, const Subject& subject) {
       return {"dependency-lost-state",
               "The pods reach the dependency, but do not work with its new pod. Make its data persistent, or let the "
               "application create again what it needs there, such as keys, tables, scripts and subscriptions."};
+    case kDependencyLostSetup:
+      return {"dependency-lost-state",
+              "The pods reach the dependency, whose volume is persistent, but do not work with its new pod. Either it "
+              "has lost what it keeps only in memory, such as users, scripts and subscriptions, or a background task "
+              "of the application has ended at the error. Let the application set these up again."};
+    case kNoTimeout:
+      return {"no-timeout",
+              "The pod keeps waiting on connections that nobody answers, as after a failover or the loss of a node. "
+              "Give calls a timeout, or connections a keepalive, and then discard the connection."};
+    case kExitsAtStart:
+      return {"exits-at-start",
+              "A container exits if a dependency is away when it starts. The kubelet's back-off then prolongs the "
+              "outage by up to five minutes. Retry the first connection."};
+    case kNewPodDiffers:
+      return {"new-pod-differs",
+              "The new pods are ready, but requests keep failing. They lack something that only the old pods had, such "
+              "as data, sessions or a key, or callers keep an old pod's address or certificate. Store it outside the "
+              "pods."};
     default: return AdviceOnAvailability(weakness, subject);
+  }
+}
+
+Advice AdviceOnLoad(Weakness weakness, const Subject& subject) {
+  using enum Weakness;
+  switch (weakness) {
+    case kOutOfMemory:
+      return {"out-of-memory",
+              "A container exceeded its memory limit. Limit the work that can pile up and the size of caches, look for "
+              "a leak, or raise the limit."};
+    case kOutOfStorage:
+      return {"out-of-storage", "A volume has filled up. Rotate or delete what requests write, or enlarge it."};
+    case kOutOfDescriptors:
+      return {"out-of-file-descriptors",
+              "The application has too many open files. Close files and connections also after errors, and limit the "
+              "requests in progress."};
+    case kProbeFailsUnderLoad:
+      return {"probe-fails-under-load",
+              "The livenessProbe restarts containers that are only busy, which leaves the load to fewer pods. Answer "
+              "it apart from the requests, or raise its timeout and failureThreshold."};
+    case kExitsUnderLoad:
+      return {"exits-under-load", "Containers exit under load. Reject the requests that exceed their capacity."};
+    case kNoRecoveryFromLoad:
+      return {"no-recovery-from-load",
+              "The peak is over, but the pods do not recover. Look for connections, threads or locks that requests do "
+              "not release, and limit queues."};
+    default: return AdviceOnRecovery(weakness, subject);
   }
 }
 
@@ -300,21 +345,18 @@ Advice AdviceOnFaults(Weakness weakness, const Subject& subject, const std::opti
     case kNeedsDns: return {"needs-dns", "Requests fail without DNS. Reuse connections, or cache addresses."};
     case kNoRecoveryFromCrash:
       return {"no-recovery-from-crash",
-              "A container that was killed does not become ready again. Unlike a new pod, it finds what it has left in "
-              "the pod's volumes."};
+              "A container that was killed does not work again. Unlike a new pod, it finds what it has left in the "
+              "pod's volumes, and the pod's other containers do not start again."};
     case kProbeMissesHang:
-      return {"probe-misses-hang",
-              "A pod whose application hangs stays in the Service. Add a probe that the application itself must "
-              "answer; the kernel answers tcpSocket.",
-              ReadinessPatch(subject, request)};
+      return {
+          "probe-misses-hang",
+          "A pod whose application hangs stays in the Service. Add a probe that the application itself must "
+          "answer; the kernel answers tcpSocket. Only a livenessProbe, which must not call dependencies, restarts it.",
+          ReadinessPatch(subject, request)};
     case kStrictProbe:
       return {"strict-probe", "A probe gives up on a pod that is only a little slower than usual. Raise its timeout.",
               PatientProbePatch(subject.target)};
-    case kOutOfMemory:
-      return {"out-of-memory",
-              "A container exceeded its memory limit during the fault. Limit the work that can pile up, or raise the "
-              "limit."};
-    default: return AdviceOnRecovery(weakness, subject);
+    default: return AdviceOnLoad(weakness, subject);
   }
 }
 
@@ -419,6 +461,7 @@ std::string FieldOf(Weakness weakness, const Target& target) {
     case kReadyTooEarly:
     case kProbeMissesHang:
     case kReadinessNeedsDependency: return pod + "containers[].readinessProbe";
+    case kProbeFailsUnderLoad:
     case kLivenessNeedsDependency: return pod + "containers[].livenessProbe";
     case kOutOfMemory: return pod + "containers[].resources.limits.memory";
     default: return "";

@@ -5,6 +5,7 @@
 #include "chaos/audit/workloads/dependencies.h"
 #include "chaos/audit/workloads/findings.h"
 #include "chaos/audit/workloads/round_run.h"
+#include "chaos/audit/workloads/traffic_peak.h"
 #include "chaos/audit/workloads/trial_pause.h"
 #include "chaos/audit/workloads/trial_pod.h"
 #include "chaos/experiments/host/guarded_traffic.h"
@@ -246,12 +247,17 @@ class Auditor {
     check.experiment = planned->experiment;
     run_id_ = NewRunId();
     auto observed = ObserveRound(cluster_, plan_, *planned, *before, *traffic_, sight,
-                                 [this](const Experiment& experiment, ExperimentOptions options) {
-                                   return Inject(experiment, run_id_, std::move(options));
+                                 [&](const Experiment& experiment, ExperimentOptions options) {
+                                   return current_ == Check::kPeakTraffic
+                                              ? InjectPeak(experiment, planned->round.duration, std::move(options))
+                                              : Inject(experiment, run_id_, std::move(options));
                                  });
     if (!observed.ok()) return {current_, Outcome::kInconclusive, observed.status().message()};
     observed->reach = *reach_;
     observed->unsurveyed = unsurveyed_;
+    observed->need = sight.is_known_optional                     ? Need::kOptional
+                     : required_.contains(round.dependency.name) ? Need::kRequired
+                                                                 : Need::kUnknown;
     return Judge(current_, *observed, plan_.weaknesses, plan_.options);
   }
 
@@ -268,6 +274,9 @@ class Auditor {
     if (was_absent && result.outcome == Outcome::kPass && observed.spared.empty() && observed.measured.failed == 0 &&
         plan_.options.query.empty())
       optional_.insert(round.dependency.name);
+    // A refusal takes no time, so a request that fails then has no fallback.
+    if (current_ == Check::kDependencyDown && result.outcome == Outcome::kPass && observed.measured.rejected > 0)
+      required_.insert(round.dependency.name);
     is_unbalanced_ |=
         observed.LostPod() || observed.Restarts() > 0 || observed.BecameUnready() || observed.measured.failed > 0;
     // After a timeout, the node's connection tracking still leads the traffic pod's source port to the lost endpoint.
@@ -287,6 +296,15 @@ class Auditor {
     options.is_judged_later = true;
     ExperimentResult run = RunExperiment(experiment, cluster_, options);
     if (!run.left_behind.empty()) callbacks_.on_warning("left behind: " + run.left_behind);
+    return run;
+  }
+
+  ExperimentResult InjectPeak(const Experiment& experiment, Duration duration, ExperimentOptions options) {
+    TrafficPeak peak(cluster_, ground_, plan_, duration, variable_, options.has_seen_enough);
+    options.disruption = &peak;
+    ExperimentResult run = Inject(experiment, run_id_, std::move(options));
+    run.effective_faults = peak.has_sent() ? 1 : 0;
+    if (!peak.left_behind().empty()) callbacks_.on_warning(peak.left_behind());
     return run;
   }
 
@@ -311,6 +329,7 @@ class Auditor {
   bool is_unbalanced_ = false;  // its persistent connections no longer reach all pods
   std::optional<Reach> reach_;
   std::set<std::string> optional_;  // the dependencies without which all pods have served
+  std::set<std::string> required_;  // and those without which requests have failed
   bool has_tried_pod_ = false;
   bool has_surveyed_ = false;
   std::string connections_;  // the result of the survey, as a sentence

@@ -1,16 +1,22 @@
 // The diagnosis of a failed check, from the pods, their Events and the way in which requests failed.
 #include <algorithm>
+#include <array>
+#include <cmath>
 
 #include "chaos/audit/workloads/verdict.h"
 #include "chaos/experiments/runner/faults/rollout_break.h"
 #include "chaos/experiments/runner/forecast/pod_data.h"
 #include "reference/api/views/pod.h"
+#include "reference/base/strings.h"
 
 namespace kp::chaos::audit {
 
 using api::Value;
 
 namespace {
+
+// With this many tasks for each CPU, a process waits for a large part of a second before it runs.
+constexpr double kOverload = 8;
 
 bool HasEvent(const Observation& observed, std::string_view reason, std::string_view message = "") {
   return std::ranges::any_of(observed.events, [&](const Value& event) {
@@ -33,13 +39,32 @@ bool HasCrashedContainer(const Observation& observed) {
   });
 }
 
+// text of: the C library, whose messages for ENOSPC and EMFILE most languages quote
+std::vector<Weakness> ExhaustedResources(const Observation& observed) {
+  using enum Weakness;
+  const auto logs = [&](std::string_view words) {
+    return std::ranges::any_of(observed.evidence,
+                               [&](const std::string& line) { return Lower(line).find(words) != std::string::npos; });
+  };
+  if (observed.RanOutOfMemory()) return {kOutOfMemory};
+  if (observed.exceeded_storage || logs("no space left on device")) return {kOutOfStorage};
+  return logs("too many open files") ? std::vector{kOutOfDescriptors} : std::vector<Weakness>();
+}
+
+std::vector<Weakness> CausesUnderPeak(const Observation& observed) {
+  using enum Weakness;
+  if (observed.Restarts() > 0)
+    return {HasEvent(observed, "Unhealthy", "Liveness") ? kProbeFailsUnderLoad : kExitsUnderLoad};
+  return observed.IsLasting() ? std::vector{kNoRecoveryFromLoad} : std::vector<Weakness>();
+}
+
 // The dependency is back, and the same containers still run.
 std::vector<Weakness> CausesOfLastingFailure(Check check, const Observation& observed) {
   using enum Weakness;
   if (!ReplacesDependencies(check)) return {kNoReconnect};
   switch (observed.dialing) {
     case Dialing::kOldAddress: return {kStaleAddress};
-    case Dialing::kDependency: return {kDependencyLostState};
+    case Dialing::kDependency: return {observed.had_lasting_dependency ? kDependencyLostSetup : kDependencyLostState};
     case Dialing::kNothing: return {kNoReconnect};
     case Dialing::kUnknown: break;
   }
@@ -77,7 +102,8 @@ std::vector<Weakness> BackedByTiming(std::vector<Weakness> suspects, const Obser
 std::vector<Weakness> CausesFromTiming(const Observation& observed) {
   using enum Weakness;
   if (!observed.timing || observed.is_worker || observed.IsLasting()) return {};
-  const auto [stopping, started] = *observed.timing;
+  const auto [stopping, started, otherwise] = *observed.timing;
+  if (otherwise >= std::max(stopping, started)) return {};
   if (started > stopping) return {kReadyTooEarly};
   return stopping > started ? std::vector{kStopsTooEarly} : std::vector<Weakness>();
 }
@@ -121,8 +147,12 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
     if (finding.rule == kRolloutHasNoRoomRule) return {kRolloutHasNoRoom};
     if (finding.rule == kRolloutIsBlockedRule) return {};
   }
-  if (observed.RanOutOfMemory()) return {kOutOfMemory};
-  if (check == Check::kContainerCrash && !observed.run.recovery) return {kNoRecoveryFromCrash};
+  if (std::vector<Weakness> exhausted = ExhaustedResources(observed); !exhausted.empty()) return exhausted;
+  if (check == Check::kContainerCrash && (!observed.run.recovery || observed.IsLasting()))
+    return {kNoRecoveryFromCrash};
+  if (check == Check::kPeakTraffic) return CausesUnderPeak(observed);
+  if (check == Check::kDependencyFailover)
+    return observed.has_reconnected ? std::vector<Weakness>() : std::vector{kNoTimeout};
   if (check == Check::kSlowPod && HasEvent(observed, "Unhealthy") &&
       (observed.Restarts() > 0 || observed.BecameUnready()))
     return {kStrictProbe};
@@ -134,6 +164,7 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
   const bool reads_data = !observed.request || !observed.request->is_query;
   if (ReplacesPods(check) && had_data && reads_data && observed.run.recovery && !observed.traffic.ok())
     return {kDataInPods};
+  if (ReplacesPods(check) && reads_data && observed.run.recovery && observed.IsLasting()) return {kNewPodDiffers};
   std::vector<Weakness> causes = Present({kOneReplica}, weaknesses);
   switch (check) {
     case Check::kSlowDependency:
@@ -145,7 +176,9 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
     case Check::kPodAndDependencyLoss:
       return observed.dialing == Dialing::kOldAddress ? std::vector{kStaleAddress} : CausesOfStart(observed);
     case Check::kHungPod: return observed.was_noticed ? std::vector<Weakness>() : std::vector{kProbeMissesHang};
-    case Check::kSlowPod: return {};
+    case Check::kSlowPod:
+    case Check::kPeakTraffic:
+    case Check::kDependencyFailover: return {};
     case Check::kContainerCrash:
       return causes.empty() ? Present({kNoReadinessProbe, kShallowReadinessProbe}, weaknesses) : causes;
     case Check::kNodeLoss: return Present({kOneReplica, kOneNode}, weaknesses);
@@ -159,6 +192,23 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
     case Check::kRollout: causes = Present({kRolloutStopsAllPods}, weaknesses); break;
   }
   return causes.empty() ? CausesOfTurnover(observed, weaknesses) : causes;
+}
+
+// Starved pods miss timeouts, fail probes and lose the races of a rollout by themselves. But no shortage of CPU time
+// takes all pods away, or makes an application keep returning errors.
+std::string WhyOverloadMayExplain(const CheckResult& failed) {
+  using enum Weakness;
+  constexpr std::array kIndependent = {kOneReplica,          kNoDisruptionBudget, kOneNode,    kOneZone,
+                                       kRolloutStopsAllPods, kRolloutHasNoRoom,   kDataInPods, kProbeMissesHang,
+                                       kStaleAddress,        kOutOfStorage,       kOutOfMemory};
+  const Observation& observed = failed.observed;
+  const bool keeps_rejecting = observed.IsLasting() && 2 * observed.measured.rejected > observed.measured.failed;
+  const bool stays_down = std::ranges::count(failed.causes, kNoRecoveryFromCrash) > 0 && !observed.run.recovery;
+  if (observed.load < kOverload || keeps_rejecting || stays_down ||
+      std::ranges::find_first_of(failed.causes, kIndependent) != failed.causes.end())
+    return "";
+  return "a node was overloaded, with a load average of " + std::to_string(std::lround(observed.load)) +
+         " for each CPU, which can make a sound workload fail";
 }
 
 }  // namespace kp::chaos::audit

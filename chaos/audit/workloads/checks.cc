@@ -28,14 +28,17 @@ const std::vector<CheckRow>& Rows() {
       {kRollout, "rollout", kReplacement},
       {kDependencyDown, "dependency-down", {{kServing, kGone}}},
       {kDependencyOutage, "dependency-outage", {{kServing, kHung}}},
-      {kStartWithoutDependency, "start-without-dependency", {{kStarting, kGone}}},
+      {kDependencyFailover, "dependency-failover", {{kServing, kVanished}}},
+      // A pod that survives no restart would otherwise seem to depend on the order in which it starts.
       {kContainerCrash, "container-crash", {{kGone}, {kStarting}, {kEmptied}}},
+      {kStartWithoutDependency, "start-without-dependency", {{kStarting, kGone}}},
       {kDependencyLoss, "dependency-loss", {{kServing, kStarting}, {kServing, kMoved}, {kServing, kEmptied}}},
       {kHungPod, "hung-pod", {{kHung}}},
       {kSlowDependency, "slow-dependency", {{kServing, kSlow}}},
       {kDnsOutage, "dns-outage", {}},
       {kPodAndDependencyLoss, "pod-and-dependency-loss", {{kGone, kGone}, {kStarting, kStarting}}},
       {kSlowPod, "slow-pod", {{kSlow}}},
+      {kPeakTraffic, "peak-traffic", {{kBusy}}},
       {kEviction, "eviction", kReplacement}};
   return kRows;
 }
@@ -49,7 +52,9 @@ std::vector<Situation> AllSituations() {
   const std::array states = {kStarting, kSlow, kHung, kGone, kMoved, kEmptied};
   all.reserve(2 * states.size());
   for (const State state : states) all.push_back({state, kServing});
+  all.push_back({kBusy, kServing});
   for (const State state : states) all.push_back({kServing, state});
+  all.push_back({kServing, kVanished});
   // Both go at once, and the new pod may start before its dependency or together with it.
   all.insert(all.end(), {{kGone, kGone}, {kStarting, kGone}, {kStarting, kStarting}});
   return all;
@@ -58,7 +63,8 @@ std::vector<Situation> AllSituations() {
 const std::vector<Situation>& SituationsOf(Check check) { return RowOf(check).situations; }
 
 std::string NameOf(State state) {
-  return std::array{"serving", "starting", "slow", "hung", "gone", "moved", "emptied"}.at(static_cast<size_t>(state));
+  return std::array{"serving", "starting", "slow", "hung", "gone", "moved", "emptied", "busy", "vanished"}.at(
+      static_cast<size_t>(state));
 }
 
 std::string NameOf(Check check) { return RowOf(check).name; }

@@ -26,7 +26,9 @@ enum class Check : unsigned char {
   kHungPod,
   kSlowPod,
   kDependencyLoss,
-  kPodAndDependencyLoss
+  kPodAndDependencyLoss,
+  kDependencyFailover,
+  kPeakTraffic
 };
 
 enum class State : unsigned char {
@@ -35,8 +37,10 @@ enum class State : unsigned char {
   kSlow,
   kHung,
   kGone,
-  kMoved,   // back at another address
-  kEmptied  // back without the data that it had in memory or in its own files
+  kMoved,    // back at another address
+  kEmptied,  // back without the data that it had in memory or in its own files
+  kBusy,     // of a pod: it gets the traffic of a peak
+  kVanished  // of a dependency: it has been replaced without closing its connections
 };
 
 // The state of one of the workload's pods, while a dependency is in another one.

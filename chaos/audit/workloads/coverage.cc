@@ -10,7 +10,9 @@ std::vector<Check> ChecksOf(const Situation& situation, const std::string& depen
                             const std::vector<CheckResult>& results) {
   std::vector<Check> checks;
   for (const CheckResult& result : results) {
-    const bool has_fault = result.observed.run.effective_faults > 0;
+    const Observation& observed = result.observed;
+    const bool is_unnoticed = result.check == Check::kHungPod && observed.measured.failed == 0 && !observed.was_noticed;
+    const bool has_fault = observed.run.effective_faults > 0 && !is_unnoticed;
     if (has_fault && result.dependencies.contains(dependency) &&
         std::ranges::count(SituationsOf(result.check), situation) > 0)
       checks.push_back(result.check);

@@ -69,9 +69,10 @@ reports::Findings FindingsOf(const CheckResult& result, const Subject& subject) 
   // A user who accepts the loss of some requests has not accepted a lasting outage.
   const auto is_lasting = [](Weakness cause) {
     using enum Weakness;
-    return std::ranges::count(std::array{kNoRecoveryFromCrash, kDataInPods, kNoRetryAtStart, kNoReconnect,
-                                         kStaleAddress, kDependencyLostState},
-                              cause) > 0;
+    return std::ranges::count(
+               std::array{kNoRecoveryFromCrash, kDataInPods, kNoRetryAtStart, kNoReconnect, kStaleAddress,
+                          kDependencyLostState, kDependencyLostSetup, kNewPodDiffers, kNoRecoveryFromLoad, kNoTimeout},
+               cause) > 0;
   };
   seen.rule = "no-recovery";
   seen.evidence.clear();
@@ -83,6 +84,7 @@ reports::Findings FindingsOf(const CheckResult& result, const Subject& subject) 
 std::vector<Weakness> UnmeasuredRisks(const Subject& subject, const std::vector<CheckResult>& results) {
   std::vector<Weakness> risks;
   std::ranges::copy_if(WeaknessesOf(subject), std::back_inserter(risks), IsRisk);
+  for (const CheckResult& result : results) std::ranges::copy(result.risks, std::back_inserter(risks));
   for (const CheckResult& result : results) {
     for (const Weakness cause : result.causes) std::erase(risks, cause);
   }

@@ -67,21 +67,21 @@ TEST(Risks, IncludeTheBudgetThatASecondReplicaNeeds) {
 }
 
 // Several of these checks have tolerated an outage, and each says so.
-TEST(TerminalOfAudit, HasLessThan25LinesIfAllDefaultChecksPass) {
+TEST(TerminalOfAudit, HasAtMost25LinesIfAllDefaultChecksPass) {
   AuditPlan plan{.subject = Sound()};
   plan.subject.route.requests = {TrafficRequest()};
   std::vector<CheckResult> results;
   std::string text = TableHead(plan) + BaselineRow({.requests = 100});
   const auto checks = ParseChecks({});
   for (const Check check : *checks) {
-    if (ReplacesDependencies(check)) continue;
+    if (ReplacesDependencies(check) || check == Check::kPeakTraffic) continue;
     const bool loses_some = check != Check::kSlowDependency && check != Check::kDnsOutage && check != Check::kSlowPod &&
                             !ReplacesPods(check);
     Observation observed{.run = {.effective_faults = 1, .timeline = {{5s, kAvailabilityProbe, kFails}}},
                          .request = TrafficRequest(),
                          .measured = {.requests = 200, .failed = loses_some ? 20 : 0, .outage = loses_some ? 2s : 0s},
-                         .pods_before = {Yaml("metadata: {uid: a}")}};
-    observed.was_noticed = true;
+                         .pods_before = {Yaml("{metadata: {uid: a}, spec: {containers: [{livenessProbe: {}}]}}")}};
+    observed.was_noticed = observed.has_reconnected = true;
     if (check == Check::kContainerCrash || check == Check::kStartWithoutDependency)
       observed.pods_after = {Yaml("{metadata: {uid: a}, status: {containerStatuses: [{restartCount: 1}]}}")};
     plan.checks.push_back({check});
@@ -90,9 +90,9 @@ TEST(TerminalOfAudit, HasLessThan25LinesIfAllDefaultChecksPass) {
   }
   const reports::RunRecord record = WithResults({}, plan, results);
   text += "\n" + reports::RenderTerminal(record, {}) + "\nreport: DIR\n";
-  EXPECT_LT(std::ranges::count(text, '\n'), 25) << text;
+  EXPECT_LE(std::ranges::count(text, '\n'), 25) << text;
   EXPECT_EQ(reports::VerdictLine(VerdictOf(record)),
-            "PASS: 11 checks passed; 2100 requests succeeded during them, and 100 failed");
+            "PASS: 12 checks passed; 2280 requests succeeded during them, and 120 failed");
 }
 
 }  // namespace

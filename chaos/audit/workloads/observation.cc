@@ -62,6 +62,11 @@ bool Observation::IsLasting() const {
          (run.recovery && traffic.code() == Code::kDeadlineExceeded);
 }
 
+bool Observation::IsHurt() const {
+  return measured.failed > 0 || IsLasting() || !run.findings.empty() || Restarts() > 0 || BecameUnready() ||
+         RanOutOfMemory() || exceeded_storage;
+}
+
 FailureTiming TimingOf(const std::vector<Time>& failures, const std::vector<PodLife>& lives, Duration prestop,
                        Duration slowest) {
   FailureTiming timing;
@@ -78,8 +83,11 @@ FailureTiming TimingOf(const std::vector<Time>& failures, const std::vector<PodL
     const auto has_started = [&](const PodLife& life) {
       return life.became_ready && is_between(*life.became_ready, *life.became_ready + kWarmUp);
     };
-    timing.while_stopping += std::ranges::any_of(lives, is_stopping) ? 1 : 0;
-    timing.after_start += std::ranges::any_of(lives, has_started) ? 1 : 0;
+    const bool is_of_stop = std::ranges::any_of(lives, is_stopping);
+    const bool is_of_start = std::ranges::any_of(lives, has_started);
+    timing.while_stopping += is_of_stop ? 1 : 0;
+    timing.after_start += is_of_start ? 1 : 0;
+    timing.otherwise += is_of_stop || is_of_start ? 0 : 1;
   }
   return timing;
 }

@@ -24,10 +24,14 @@ enum class Reach : unsigned char {
 struct FailureTiming {
   int64_t while_stopping = 0;  // between a pod's SIGTERM and its end
   int64_t after_start = 0;     // just after a pod had become ready
+  int64_t otherwise = 0;
 };
 
 // Where the pods connect to while they fail after a dependency was replaced.
 enum class Dialing : unsigned char { kUnknown, kOldAddress, kDependency, kNothing };
+
+// Whether requests need the round's dependency, as far as earlier checks have shown it.
+enum class Need : unsigned char { kUnknown, kOptional, kRequired };
 
 struct Observation {
   ExperimentResult run;
@@ -52,6 +56,12 @@ struct Observation {
   bool has_served = false;
   bool started_during_fault = false;
   bool was_noticed = false;
+  bool has_reconnected = false;
+  Need need = Need::kUnknown;
+  double load = 0;                // the highest one of the nodes that have the pods or the traffic; see LoadPerCpu
+  int64_t final_body_size = 0;    // of the responses after the recovery
+  bool exceeded_storage = false;  // the kubelet has evicted a pod for that
+  bool had_lasting_dependency = false;  // its pods have persistent volumes
   std::optional<FailureTiming> timing;
   bool had_spare_dependency = false;  // another pod of the same ReplicaSet could serve in place of the deleted one
   Dialing dialing = Dialing::kUnknown;
@@ -65,6 +75,8 @@ struct Observation {
   bool RanOutOfMemory() const;
   // Whether the pods or the traffic have missed their time to recover.
   bool IsLasting() const;
+  // Whether there is anything for which the check could fail.
+  bool IsHurt() const;
 };
 
 // `prestop` is the time between a pod's deletion and its SIGTERM, and `slowest` the longest that a request takes.

@@ -65,7 +65,9 @@ bool MustExceedThreshold(Check check, const AuditPlan& plan) {
   if (check == Check::kRollout) return plan.weaknesses.contains(Weakness::kRolloutStopsAllPods);
   if (check == Check::kEviction && plan.weaknesses.contains(Weakness::kNoDisruptionBudget)) return true;
   if (check == Check::kHungPod) return 100 - 100 / replicas < threshold;
-  const auto takes_pod = [](const Situation& each) { return each.pod != State::kServing && each.pod != State::kSlow; };
+  const auto takes_pod = [](const Situation& each) {
+    return each.pod != State::kServing && each.pod != State::kSlow && each.pod != State::kBusy;
+  };
   return replicas == 1 && std::ranges::any_of(SituationsOf(check), takes_pod);
 }
 
@@ -79,11 +81,13 @@ std::string WhyUnsuited(Check check, const AuditPlan& plan) {
   if (MustExceedThreshold(check, plan)) return "its fault would cost more requests than --abort-below allows";
   if (ReplacesDependencies(check) && !plan.options.replaces_dependencies)
     return "it deletes pods of dependencies; add --replace-dependencies";
+  if (check == Check::kPeakTraffic && plan.options.peak_rate == 0) return "it needs a rate; add --peak-rate";
   if (check == Check::kHungPod) {
     if (target.replicas() == 1) return "there is no other pod that could serve";
     if (plan.subject.port.is_null()) return "the workload has no Service that a pod could leave";
   }
-  if ((check == Check::kHungPod || check == Check::kSlowPod) && plan.subject.route.spec.protocol == Protocol::kTcp)
+  const bool needs_requests = check == Check::kHungPod || check == Check::kSlowPod || check == Check::kPeakTraffic;
+  if (needs_requests && plan.subject.route.spec.protocol == Protocol::kTcp)
     return "the kernel completes handshakes whatever the application does";
   if (check == Check::kRollout) {
     if (spec["paused"].AsBool()) return "the Deployment is paused";
@@ -169,6 +173,7 @@ Result<PlannedCheck> PlanRound(fixtures::Cluster& cluster, Round round, const Ta
   planned.may_destroy_data = !harmless.ok();
   planned.experiment.allows_data_loss = true;
   if (Status able = CheckExperiment(planned.experiment, cluster); !able.ok()) return able;
+  if (planned.experiment.faults.empty()) return planned;
   const auto steps = PlanExperiment(planned.experiment, cluster);
   if (!steps.ok()) return steps.status();
   planned.notes = steps->front().notes;
@@ -205,6 +210,7 @@ Duration ExpectedTime(const Round& round, const Target& target, const AuditOptio
     case Check::kRollout: return kOverhead + std::min<int64_t>(target.replicas(), 4) * start + stop;
     case Check::kStartWithoutDependency: return 2 * kOverhead + start;
     case Check::kContainerCrash: return kOverhead + start;
+    case Check::kDependencyFailover: return 2 * kOverhead;
     default: return kOverhead + std::max({Aimed(round, target, options).duration, start, stop});
   }
 }

@@ -75,7 +75,7 @@ std::string Row(const std::vector<std::string>& cells) {
 
 std::string Row(const std::string& outcome, const std::string& name, const Measurement& measured,
                 const std::string& causes) {
-  if (measured.requests == 0) return Row({outcome, name});
+  if (measured.requests == 0) return Row({outcome, name, "", "", "", causes});
   const Duration p99 = measured.latencies.Percentile(99);
   return Row({outcome, name, std::to_string(measured.failed) + " of " + std::to_string(measured.requests),
               measured.failed == 0 ? "none" : RoundedText(measured.outage),
@@ -136,7 +136,8 @@ reports::Claim ClaimOfAudit(const AuditPlan& plan, std::vector<CheckResult> resu
     if (std::ranges::count(results, check, &CheckResult::check) == 0) results.push_back({check});
   }
   reports::Claim claim = ClaimOf(results, plan.subject.route.spec);
-  claim.Limit(CoverageText(CoverageOf(plan.subject, results)));
+  claim.Limit(CoverageText(CoverageOf(plan.subject, results)) +
+              "; configuration, credentials, free disk space and time are never varied");
   if (plan.subject.route.service["spec"]["externalTrafficPolicy"].AsString() == "Local") {
     claim.Limit(
         "the traffic came from inside the cluster; with externalTrafficPolicy: Local, callers from outside also lose "
@@ -205,7 +206,10 @@ std::string TableRow(const CheckResult& result) {
   for (const reports::Finding& finding : result.findings) {
     if (std::ranges::count(causes, finding.rule) == 0) causes.push_back(finding.rule);
   }
-  return Row(SignOf(result.outcome), NameOf(result.check), result.observed.measured, Join(causes, ", "));
+  const Measurement& measured = result.observed.measured;
+  if (result.outcome == reports::Outcome::kPass && measured.failed > 0) causes = {"(tolerated)"};
+  if (result.outcome == reports::Outcome::kNotApplicable) causes = {"(not applicable)"};
+  return Row(SignOf(result.outcome), NameOf(result.check), measured, Join(causes, ", "));
 }
 
 std::string SignOf(reports::Outcome outcome) {
@@ -286,7 +290,15 @@ reports::RunRecord WithResults(reports::RunRecord record, const AuditPlan& plan,
                               .steps = result.observed.run.steps,
                               .timeline = result.observed.run.timeline,
                               .recipe = record.command});
-    for (const reports::Finding& finding : result.findings)
+  }
+  // The verdict quotes the first finding.
+  std::vector<const CheckResult*> worst_first(results.size());
+  std::ranges::transform(results, worst_first.begin(), [](const CheckResult& result) { return &result; });
+  std::ranges::stable_sort(worst_first, std::greater(), [](const CheckResult* result) {
+    return std::pair(result->observed.IsLasting(), result->observed.measured.outage);
+  });
+  for (const CheckResult* result : worst_first) {
+    for (const reports::Finding& finding : result->findings)
       record.findings.emplace_back(finding).replay = record.command;
   }
   std::ranges::copy(RiskFindings(plan.subject, results), std::back_inserter(record.findings));

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "chaos/agent/orders.h"
 #include "chaos/audit/workloads/pod_evidence.h"
 #include "chaos/audit/workloads/trial_pause.h"
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/experiment_timeline.h"
+#include "chaos/experiments/runner/forecast/pod_data.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
 #include "reference/transport/handshake.h"
@@ -39,6 +41,13 @@ bool HasSpare(const Round& round) {
   });
 }
 
+// text of: the kubelet, which also evicts pods when their node runs short
+bool ExceededStorageLimit(const Value& pod) {
+  const std::string message = pod["status"]["message"].str();
+  return api::PodView(pod).Reason() == "Evicted" && message.find(" exceed") != std::string::npos &&
+         message.find(" limit ") != std::string::npos;
+}
+
 class RoundRun {
  public:
   RoundRun(fixtures::Cluster& cluster, const AuditPlan& plan, const PlannedCheck& planned, const Target& target,
@@ -63,11 +72,13 @@ class RoundRun {
                          .is_in_mesh = pod_.is_in_mesh(),
                          .duration = round_.duration};
     observed.had_spare_dependency = HasSpare(round_);
+    observed.had_lasting_dependency = std::ranges::any_of(round_.dependency.pods, HasPersistentVolume);
     ExperimentOptions options;
     // The other faults are over at once, and cannot be taken back.
     const bool lasts = round_.duration > 0s;
     if (lasts) options.may_begin = [this](size_t fault) { return MayBegin(fault); };
     options.has_seen_enough = [&] {
+      if (!began_ && round_.check == Check::kPeakTraffic) began_ = Now();
       observed.was_cut_short = !steering_.aborted().empty();
       return steering_.has_seen_enough();
     };
@@ -81,6 +92,7 @@ class RoundRun {
     if (!after.ok()) return after.status();
     observed.pods_after = after->pods;
     AddPods(observed);
+    observed.load = std::max(observed.measured.load, observed.IsHurt() ? LoadOfNodes() : 0);
     if (ReplacesDependencies(round_.check) && observed.IsLasting()) AddDependency(*after, observed);
     return observed;
   }
@@ -109,8 +121,10 @@ class RoundRun {
                 .measured = std::max(pod_.known_until(), *began_) - *began_,
                 .traffic = pod_.Between(*began_, Now()),
                 .recent = pod_.Latest(static_cast<size_t>(AbortWindow(plan_.options) / 1s))};
+    signs.calm = pod_.Latest(CalmSeconds());
     for (const auto& [uid, life] : watch_.lives()) {
       if (!IsHit(life)) continue;
+      signs.is_unready |= !api::PodView(life.latest).IsReady();
       signs.became_unready |= life.became_unready.has_value();
       signs.is_restarting |= life.restarted.has_value();
       if (life.restarted) signs.since_restart = Now() - *life.restarted;
@@ -124,12 +138,19 @@ class RoundRun {
     steering_.Update(signs);
   }
 
+  size_t SecondsToReachAPod() const {
+    return static_cast<size_t>(RequestsToReachAPod(target_) / plan_.options.traffic.rate);
+  }
+  // A single pod that still fails must get a request in that time.
+  size_t CalmSeconds() const { return std::clamp(SecondsToReachAPod(), kLeastCalmSeconds, kMostCalmSeconds); }
+
   void AddSteering(Observation& observed) const {
     observed.aborted = steering_.aborted();
     observed.has_retreated = steering_.has_retreated();
     observed.has_served = steering_.has_served();
     observed.started_during_fault = steering_.started_during_fault();
     observed.was_noticed = steering_.was_noticed();
+    observed.has_reconnected = steering_.has_reconnected();
     if (round_.duration == 0s || HitsWholeNode(round_.check)) return;
     for (const auto& [uid, life] : watch_.lives()) {
       if (!life.before.is_null() && !IsHit(life)) observed.spared.insert(uid);
@@ -153,13 +174,12 @@ class RoundRun {
       PollCluster(cluster_, options.recover_within, [&] { return is_stopped() || !AwaitsRestart(); });
     TrafficRecovery recovery{.compares_latency = options.query.empty()};
     if (pod_.Between(start_, Now()).failed > 0) {
-      // A single pod that still fails must get a request in that time.
-      const auto needed = static_cast<size_t>(RequestsToReachAPod(target_) / options.traffic.rate);
-      recovery.calm_seconds = std::clamp(needed, kLeastCalmSeconds, kMostCalmSeconds);
-      if (needed > kMostCalmSeconds && options.query.empty())
+      recovery.calm_seconds = CalmSeconds();
+      if (SecondsToReachAPod() > kMostCalmSeconds && options.query.empty())
         observed.run.claim.Limit("at this --rate, a single pod that has not recovered can go unnoticed");
     }
     observed.traffic = pod_.AwaitRecovery(observed.run.recovery ? options.serve_within : 0s, recovery);
+    observed.final_body_size = pod_.Latest(recovery.calm_seconds).BodySize();
     observed.measured = options.objective.empty() ? pod_.Between(start_, Now())
                                                   : pod_.UntilRecovery(start_, RecoveryOf(observed.run, start_) + lag);
     std::erase_if(observed.run.timeline, [&](const reports::TimelineEntry& entry) {
@@ -182,9 +202,21 @@ class RoundRun {
       observed.timing = TimingOf(pod_.FailureTimes(start_), lives, std::chrono::seconds(PreStopSeconds(target_)),
                                  observed.baseline.slowest);
     }
-    const bool is_hurt = observed.measured.failed > 0 || observed.IsLasting() || !observed.run.findings.empty() ||
-                         observed.Restarts() > 0 || observed.BecameUnready();
-    if (is_hurt) AddEvidence(std::move(lives), events, observed);
+    observed.exceeded_storage = std::ranges::any_of(lives, ExceededStorageLimit, &PodLife::latest);
+    if (observed.IsHurt()) AddEvidence(std::move(lives), events, observed);
+  }
+
+  // Without agents, only the traffic pod reports the load of its node.
+  double LoadOfNodes() const {
+    std::set<std::string> nodes;
+    for (const auto& [uid, life] : watch_.lives()) nodes.insert(life.latest["spec"]["nodeName"].str());
+    nodes.erase("");
+    double highest = 0;
+    for (const std::string& node : nodes) {
+      if (const auto lease = FetchObject(cluster_, AgentRef(node)); lease.ok())
+        highest = std::max(highest, ToAgentReport(*lease).load.value_or(0));
+    }
+    return highest;
   }
 
   // The pods that are worst off come first. Of pods that were only replaced, the timing says more than their logs.

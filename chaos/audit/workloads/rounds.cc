@@ -23,6 +23,7 @@ constexpr Duration kNodeLossTime = 80s;
 // Longer than a probe with default settings takes to fail, and than runtimes usually cache addresses.
 constexpr Duration kUsualFaultTime = 40s;
 constexpr Duration kShortestFaultTime = 15s;
+constexpr Duration kShortestPeakTime = 30s;
 constexpr Duration kProbeMargin = 5s;
 // Three round trips, as for a probe with TLS, still fit into the default timeout of one second.
 constexpr Duration kSlowPodLatency = 200ms;
@@ -99,6 +100,8 @@ Duration DurationOf(Check check, const Target& target, const AuditOptions& optio
     case kSlowDependency: return wanted.value_or(std::clamp(probes, kShortestFaultTime, kUsualFaultTime));
     case kDependencyOutage: return std::max(wanted.value_or(kShortestFaultTime), probes);
     case kDependencyDown: return wanted.value_or(std::clamp<Duration>(2 * ProbeCycleOf(target), 10s, 24s));
+    case kPeakTraffic: return wanted.value_or(std::max(liveness, kShortestPeakTime));
+    case kDependencyFailover: return options.serve_within;  // an upper limit
     case kHungPod: return std::max(kShortestFaultTime, probes + kProbeMargin);
     // These are upper limits. The kubelet's back-off is at most five minutes.
     case kStartWithoutDependency: return 6min + 3 * kLongestStart;
@@ -173,6 +176,10 @@ std::pair<std::string, Value> FaultsOfDependency(const Round& round, const Targe
     case kDependencyDown:
       return {"resets and refuses the connections to each dependency" + during,
               OnAllStages(round, target, TowardsDependency(round, "reset"))};
+    case kDependencyFailover:
+      return {"silences one pod's open connections to each dependency until the pod serves again, for at most " +
+                  FormatDuration(round.duration),
+              OnAllStages(round, target, TowardsDependency(round, "stall-connections").Without("direction"))};
     case kStartWithoutDependency:
       return {"kills the containers of one pod while a dependency refuses its connections",
               StartWithoutDependency(round, target)};
@@ -195,7 +202,7 @@ std::pair<std::string, Value> FaultsOfNodes(const Round& round, const Subject& s
           Arr({fault})};
 }
 
-std::pair<std::string, Value> FaultsOfPods(const Round& round, const Target& target) {
+std::pair<std::string, Value> FaultsOfPods(const Round& round, const Target& target, const AuditOptions& options) {
   const std::string during = " for " + FormatDuration(round.duration);
   const std::string latency = FormatDuration(kSlowPodLatency);
   const Value pod = Obj({{"objects", Obj({{"selector", target.selector()}})}});
@@ -203,7 +210,7 @@ std::pair<std::string, Value> FaultsOfPods(const Round& round, const Target& tar
     case kDnsOutage:
       return {"drops the workload's DNS queries" + during, OnAllStages(round, target, Obj({{"fault", "dns"}}))};
     case kContainerCrash:
-      return {"kills the containers of one pod with SIGKILL", OnAllStages(round, target, Obj({{"fault", "kill"}}))};
+      return {"kills each container of one pod with SIGKILL", OnAllStages(round, target, Obj({{"fault", "kill"}}))};
     case kHungPod:
       return {
           "pauses each container of one pod until a probe notices it, for at most " + FormatDuration(round.duration),
@@ -211,6 +218,10 @@ std::pair<std::string, Value> FaultsOfPods(const Round& round, const Target& tar
     case kSlowPod:
       return {"delays all packets of one pod by " + latency + during,
               OnAllStages(round, target, Obj({{"fault", "delay"}, {"amount", latency}}))};
+    case kPeakTraffic:
+      return {"raises the traffic to " + std::to_string(options.peak_rate) + " " + options.traffic.unit() +
+                  " per second" + during,
+              Value::EmptyArray()};
     case kPodLoss: return {"deletes one pod", Arr({pod.With("fault", "delete-pods")})};
     case kEviction:
       return {"evicts all pods that disruption budgets allow, as drains of several nodes do",
@@ -252,8 +263,8 @@ std::string Round::Label() const {
 std::vector<Round> RoundsOf(Check check, const Subject& subject) {
   if (HitsDependencies(check)) return RoundsOfDependencies(check, subject);
   const std::vector<Value> containers = LongRunningContainers(subject.target);
-  if (check != kHungPod || containers.size() < 2) return {{check}};
-  // A proxy can answer the probes for an application that hangs.
+  if ((check != kHungPod && check != kContainerCrash) || containers.size() < 2) return {{check}};
+  // A proxy can answer the probes for an application that hangs, and a sidecar can miss the application's restart.
   std::vector<Round> rounds;
   rounds.reserve(containers.size());
   for (const Value& each : containers) rounds.push_back({.check = check, .container = each["name"].str()});
@@ -265,6 +276,10 @@ Round Aimed(Round round, const Target& target, const AuditOptions& options) {
   const std::vector<std::string> pods = PodsByPreference(target);
   const int64_t reach = Widens(round.check) ? std::ssize(pods) : std::min<int64_t>(1, std::ssize(pods));
   round.stages.clear();
+  if (round.check == kPeakTraffic) {
+    round.stages = {pods};
+    return round;
+  }
   int64_t hit = 0;
   for (const int64_t wanted : {int64_t{1}, reach / 2, reach}) {
     if (wanted <= hit || wanted > reach) continue;
@@ -281,7 +296,7 @@ Value ExperimentSpecOf(const Round& round, const Subject& subject, const AuditOp
   const Target& target = subject.target;
   const auto [about, faults] = HitsDependencies(round.check) ? FaultsOfDependency(round, target, options)
                                : HitsWholeNode(round.check)  ? FaultsOfNodes(round, subject)
-                                                             : FaultsOfPods(round, target);
+                                                             : FaultsOfPods(round, target, options);
   // The traffic decides the verdict. The probes only tell when the pods have recovered.
   const auto slowly = [](const Value& probe) { return probe.With("interval", "250ms"); };
   Value probes = Arr({slowly(target.AvailabilityProbe(24h)), slowly(target.TerminationProbe(24h))});

@@ -146,17 +146,89 @@ TEST(Judge, AnotherPodOfTheDependencyMustTakeOver) {
   EXPECT_EQ(Judge(kDependencyDown, observed, {}, {}).outcome, Outcome::kPass);
 }
 
-TEST(Judge, TimeoutsAfterAnErraticBaselineAreNoVerdict) {
+TEST(Judge, AFailureOnAnOverloadedNodeIsNoVerdict) {
   Observation observed = Observed(80, Yaml("{}"));
-  observed.measured.slowest = 2900ms;
-  observed.baseline.latencies.Add(20ms);
-  observed.baseline.slowest = 200ms;
+  observed.load = 7;
   EXPECT_EQ(Judge(kRollout, observed, {}, {}).outcome, Outcome::kFail);
-  observed.baseline.slowest = 900ms;
+  observed.load = 9;
   EXPECT_EQ(Judge(kRollout, observed, {}, {}).outcome, Outcome::kInconclusive);
   EXPECT_THAT(Judge(kPodLoss, observed, {kOneReplica}, {}).causes, ElementsAre(kOneReplica));
   observed.measured.rejected = 80;
   EXPECT_EQ(Judge(kDependencyDown, Lasting(observed), {}, {}).outcome, Outcome::kFail);
+}
+
+TEST(Judge, RequestsMustNotWaitForADependencyThatTheyCanDoWithout) {
+  Observation observed = Observed(80);
+  observed.measured.timed_out = true;
+  EXPECT_EQ(Judge(kDependencyOutage, observed, {}, {}).outcome, Outcome::kPass);
+  observed.need = Need::kOptional;
+  EXPECT_THAT(Judge(kDependencyOutage, observed, {}, {}).causes, ElementsAre(kWaitsForDependency));
+}
+
+TEST(Judge, ARequiredDependencyMayBeTooSlowUnlessTheUserNamesTheLatency) {
+  Observation observed = Observed(80);
+  EXPECT_EQ(Judge(kSlowDependency, observed, {}, {}).outcome, Outcome::kFail);
+  observed.need = Need::kRequired;
+  const CheckResult tolerated = Judge(kSlowDependency, observed, {}, {});
+  EXPECT_EQ(tolerated.outcome, Outcome::kPass);
+  EXPECT_THAT(tolerated.risks, ElementsAre(kWaitsForDependency));
+  EXPECT_EQ(Judge(kSlowDependency, observed, {}, {.must_survive_latency = true}).outcome, Outcome::kFail);
+  observed.pods_after = {Pod(1)};
+  EXPECT_EQ(Judge(kSlowDependency, observed, {}, {}).outcome, Outcome::kFail);
+}
+
+TEST(Judge, APodMustGiveUpSilentConnections) {
+  Observation observed = Observed(80);
+  EXPECT_THAT(Judge(kDependencyFailover, observed, {}, {}).causes, ElementsAre(kNoTimeout));
+  observed.has_reconnected = true;
+  EXPECT_EQ(Judge(kDependencyFailover, observed, {}, {}).outcome, Outcome::kPass);
+}
+
+TEST(Judge, APeakMayCostRequestsButNoContainer) {
+  EXPECT_EQ(Judge(kPeakTraffic, Observed(80), {}, {}).outcome, Outcome::kPass);
+  EXPECT_EQ(Judge(kPeakTraffic, Observed(80), {}, {.objective = {.success_rate = 90}}).outcome, Outcome::kFail);
+  EXPECT_THAT(Judge(kPeakTraffic, Lasting(Observed(80)), {}, {}).causes, ElementsAre(kNoRecoveryFromLoad));
+  Observation observed = Observed(80, Pod(1));
+  EXPECT_THAT(Judge(kPeakTraffic, observed, {}, {}).causes, ElementsAre(kExitsUnderLoad));
+  observed.events = {Yaml("{reason: Unhealthy, message: Liveness probe failed}")};
+  EXPECT_THAT(Judge(kPeakTraffic, observed, {}, {}).causes, ElementsAre(kProbeFailsUnderLoad));
+}
+
+TEST(Judge, AnExhaustedResourceIsTheCauseWhicheverCheckRan) {
+  Observation observed = Lasting(Observed(80));
+  observed.evidence = {"  log of web: write /logs/a: no space left on device"};
+  EXPECT_THAT(Judge(kDependencyDown, observed, {}, {}).causes, ElementsAre(kOutOfStorage));
+  observed.evidence = {"  log of web: OSError: [Errno 24] Too many open files"};
+  EXPECT_THAT(Judge(kPeakTraffic, observed, {}, {}).causes, ElementsAre(kOutOfDescriptors));
+  observed = Observed(0);
+  observed.exceeded_storage = true;
+  EXPECT_THAT(Judge(kSlowPod, observed, {}, {}).causes, ElementsAre(kOutOfStorage));
+}
+
+TEST(Judge, ALastingFailureIsNotBlamedOnARaceOrOnTheOrderOfStarts) {
+  EXPECT_THAT(Judge(kPodLoss, Lasting(Observed(80, Yaml("{}"))), {kNoPreStop}, {}).causes, ElementsAre(kNewPodDiffers));
+  EXPECT_THAT(Judge(kContainerCrash, Lasting(Observed(80, Pod(1))), {}, {}).causes, ElementsAre(kNoRecoveryFromCrash));
+  const std::vector<Check> order = ChecksInRunOrder();
+  EXPECT_LT(std::ranges::find(order, kContainerCrash), std::ranges::find(order, kStartWithoutDependency));
+}
+
+TEST(Judge, AContainerThatExitsAtItsStartIsARisk) {
+  const auto risks = [](int code) {
+    const api::Value status = api::Obj({{"restartCount", 2}}).With({"lastState", "terminated", "exitCode"}, code);
+    const api::Value pod = Pod().With({"status", "containerStatuses"}, api::Arr({status}));
+    return Judge(kStartWithoutDependency, Observed(9, pod), {}, {}).risks;
+  };
+  EXPECT_THAT(risks(1), ElementsAre(kExitsAtStart));
+  EXPECT_THAT(risks(137), ElementsAre());
+}
+
+TEST(Judge, ShorterResponsesAreALimit) {
+  Observation observed = Observed(0);
+  observed.baseline = {.requests = 10, .bytes = 540};
+  observed.final_body_size = 53;
+  EXPECT_THAT(Judge(kDependencyLoss, observed, {}, {}).claim.limits, ElementsAre());
+  observed.final_body_size = 31;
+  EXPECT_THAT(Judge(kDependencyLoss, observed, {}, {}).message, HasSubstr("--expect"));
 }
 
 TEST(Judge, AFaultThatWasCutShortCanFailButNotPass) {
@@ -188,6 +260,7 @@ TEST(Causes, NeedFailuresAtTheTimeWhenTheyMatter) {
   EXPECT_THAT(causes({.after_start = 9}, {kNoPreStop}), ElementsAre(kReadyTooEarly));
   EXPECT_THAT(causes({.while_stopping = 9}, {}), ElementsAre(kStopsTooEarly));
   EXPECT_THAT(causes({}, {kNoPreStop}), ElementsAre());
+  EXPECT_THAT(causes({.while_stopping = 9, .otherwise = 20}, {}), ElementsAre());
 }
 
 TEST(FailureTiming, StartsWithSigtermRatherThanWithTheDeletion) {
@@ -214,8 +287,8 @@ TEST(Coverage, CountsOnlyStatesWithAVerdictForEachDependency) {
   CheckResult down = Judge(kDependencyDown, Observed(0), {}, {});
   down.dependencies = {"db"};
   const std::string text = CoverageText(CoverageOf(subject, {down, {kRollout, Outcome::kInconclusive}}));
-  EXPECT_THAT(text, HasSubstr("1 of 24 states were checked"));
-  EXPECT_THAT(text, HasSubstr("db starting, slow, hung, moved, emptied; pod/db gone/gone"));
+  EXPECT_THAT(text, HasSubstr("1 of 27 states were checked"));
+  EXPECT_THAT(text, HasSubstr("db starting, slow, hung, moved, emptied, vanished; pod/db gone/gone"));
   EXPECT_THAT(text, HasSubstr("cache starting, slow, hung, gone"));
 }
 

@@ -55,8 +55,9 @@ bool Steering::HoldsObjective(const Measurement& measured) const {
 }
 
 std::string Steering::WhyAbort(const Signs& signs) const {
-  // By agreeing to replace a dependency, the user has accepted the outage that this causes.
-  if (threshold_ == 0 || (ReplacesDependencies(round_.check) && !options_.abort_below)) return "";
+  // By agreeing to replace a dependency or by naming a peak, the user has accepted the outage that this causes.
+  const bool is_accepted = ReplacesDependencies(round_.check) || round_.check == Check::kPeakTraffic;
+  if (threshold_ == 0 || (is_accepted && !options_.abort_below)) return "";
   if (const Duration blind = signs.elapsed - signs.measured; blind > kLongestBlindness + options_.traffic.timeout)
     return "the traffic has had no results for " + RoundedText(blind);
   const Measurement& recent = signs.recent;
@@ -71,7 +72,16 @@ void Steering::Update(const Signs& signs) {
   if (has_seen_enough_) return;
   if (Widens(round_.check)) Widen(signs);
   if (round_.check == Check::kStartWithoutDependency) SteerStart(signs);
-  if (round_.check == Check::kSlowPod) has_seen_enough_ = signs.is_restarting;
+  if (round_.check == Check::kSlowPod || round_.check == Check::kPeakTraffic) has_seen_enough_ = signs.is_restarting;
+  if (round_.check == Check::kDependencyFailover) {
+    const Measurement& calm = signs.calm;
+    // The calm seconds must lie after the agent has begun.
+    has_reconnected_ = !signs.is_unready &&
+                       signs.traffic.requests >= calm.requests + int64_t{2} * options_.traffic.rate &&
+                       calm.failed * baseline_.requests <= 2 * baseline_.failed * calm.requests &&
+                       signs.measured >= kShortestStage + sight_.lag;
+    has_seen_enough_ = has_reconnected_;
+  }
   if (round_.check == Check::kHungPod) {
     was_noticed_ = signs.became_unready || signs.is_restarting;
     has_seen_enough_ = was_noticed_ || (signs.measured >= kHarmlessPause &&

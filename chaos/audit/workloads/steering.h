@@ -15,6 +15,8 @@ struct Signs {
   Duration measured{};  // the part of that time for which the results of all requests are known
   Measurement traffic = {};
   Measurement recent = {};  // of the last AbortWindow
+  Measurement calm = {};    // of the last seconds, in which each pod has had requests
+  bool is_unready = false;
   bool has_failed_probe = false;
   bool became_unready = false;
   bool is_restarting = false;  // or has restarted
@@ -58,6 +60,8 @@ class Steering {
   bool started_during_fault() const { return started_during_fault_; }
   // For hung-pod.
   bool was_noticed() const { return was_noticed_; }
+  // For dependency-failover: the pod has served while its old connections were silent.
+  bool has_reconnected() const { return has_reconnected_; }
 
  private:
   bool HoldsObjective(const Measurement& measured) const;
@@ -83,6 +87,7 @@ class Steering {
   bool has_served_ = false;
   bool started_during_fault_ = false;
   bool was_noticed_ = false;
+  bool has_reconnected_ = false;
   std::string aborted_;
 };
 

@@ -55,6 +55,22 @@ TEST(Steering, WidensOnlyAfterEachProbeHasRun) {
   EXPECT_FALSE(steering.has_seen_enough());
 }
 
+TEST(Steering, EndsAFailoverOnceThePodIsReadyAndServes) {
+  const auto has_reconnected = [](Duration time, int64_t failed, bool is_unready) {
+    Steering steering = SteeringOf(Check::kDependencyFailover);
+    Signs signs = After(time);
+    signs.calm = {.requests = 300, .failed = failed};
+    signs.is_unready = is_unready;
+    steering.Update(signs);
+    EXPECT_EQ(steering.has_seen_enough(), steering.has_reconnected());
+    return steering.has_reconnected();
+  };
+  EXPECT_TRUE(has_reconnected(9s, 0, false));
+  EXPECT_FALSE(has_reconnected(6s, 0, false));
+  EXPECT_FALSE(has_reconnected(9s, 1, false));
+  EXPECT_FALSE(has_reconnected(9s, 0, true));
+}
+
 TEST(Steering, NeverWidensAfterAnyHarm) {
   std::vector<Signs> harms(3, After(2s));
   harms[0] = After(2s, 1);

@@ -23,7 +23,9 @@ struct AuditOptions {
   bool allows_data_loss = false;
   bool skips_trial_pod = false;
   Duration latency = 500ms;
-  std::optional<Duration> duration;  // by default it depends on the check and on the probes
+  bool must_survive_latency = false;  // even if the requests need the dependency
+  int peak_rate = 0;                  // 0 for no check of a peak
+  std::optional<Duration> duration;   // by default it depends on the check and on the probes
   Duration tolerated{};
   Duration recover_within = 5min;
   Duration serve_within = 90s;        // once the pods and the dependencies are ready again

@@ -27,7 +27,7 @@ constexpr Duration kFullOutage = 10s;
 constexpr Duration kCrashOutage = 10s;
 // A third of the shortest outage of the dependencies.
 constexpr Duration kLongestFallback = 5s;
-constexpr char kUntilOutOfService[] = "any workload loses requests until a failed pod is out of service";
+constexpr char kUntilOutOfService[] = "any workload loses requests until a failed pod or connection is out of service";
 
 std::string Summary(const Measurement& measured, const TrafficSpec& traffic) {
   const std::string requests = std::to_string(measured.requests) + " " + traffic.unit();
@@ -52,6 +52,7 @@ std::string WhyNotApplicable(Check check, const Observation& observed, const Tra
   const bool is_idle = observed.run.is_idle && observed.measured.failed == 0;
   if (!is_idle || !NeedsRealWork(check) || traffic.protocol == Protocol::kTcp) return "";
   if (check == Check::kDnsOutage) return "the pods sent no DNS query, though a longer --duration may outlast a cache";
+  if (check == Check::kDependencyFailover) return "the pod used no connection to it that was open before";
   if (!observed.unsurveyed.empty() && !IsHealthCheck(observed))
     return "the pods sent nothing to the namespace's other Services, and their connections are unknown: " +
            observed.unsurveyed;
@@ -116,7 +117,8 @@ void JudgeAbsentDependency(const Observation& observed, const AuditOptions& opti
         ? claim.Refute("a pod became unready without the dependency, as all would")
         : claim.Limit("a pod became unready without a dependency, and it is not known whether it could have served");
   }
-  if (options.are_dependencies_optional) {
+  // Requests that have a fallback must not wait too long for it.
+  if (options.are_dependencies_optional || (observed.need == Need::kOptional && observed.measured.timed_out)) {
     JudgeOutageOfAllPods(observed, options, claim);
   } else if (observed.measured.outage > options.tolerated) {
     claim.Limit("requests that fail without a dependency are tolerated, unless you add --optional-dependencies");
@@ -129,6 +131,45 @@ void JudgeImpairment(const Observation& observed, const AuditOptions& options, C
   RefuteRestarts(observed, claim);
   if (observed.BecameUnready()) claim.Refute("a pod became unready, as all would");
   if (observed.has_retreated) claim.Doubt("the fault was ended early, because it had begun to miss the objective");
+}
+
+// Some latency of a dependency fails every request that needs it, and only the user knows how much must be survived.
+bool MayWaitForDependency(const Observation& observed, const AuditOptions& options) {
+  return observed.need == Need::kRequired && !options.must_survive_latency && !options.are_dependencies_optional &&
+         options.objective.empty() && observed.measured.outage > options.tolerated;
+}
+
+void JudgeSlowDependency(const Observation& observed, const AuditOptions& options, Claim& claim) {
+  if (!MayWaitForDependency(observed, options)) return JudgeImpairment(observed, options, claim);
+  RefuteRestarts(observed, claim);
+  claim.Limit("requests that fail because a required dependency is slow are tolerated, unless you add --latency");
+}
+
+void JudgeFailover(const Observation& observed, const AuditOptions& options, Claim& claim) {
+  if (!observed.has_reconnected && observed.IsHurt() && !EndedEarly(observed)) {
+    claim.Refute("the pod did not serve again within " + FormatDuration(observed.duration) +
+                 ", although new connections would have worked");
+  } else if (observed.measured.outage > options.tolerated) {
+    claim.Limit(kUntilOutOfService);
+  }
+}
+
+void JudgePeak(const Observation& observed, const AuditOptions& options, Claim& claim) {
+  RefuteRestarts(observed, claim);
+  if (!options.objective.empty()) return JudgeOutage(observed, options, claim);
+  if (observed.measured.outage > options.tolerated)
+    claim.Limit("requests that fail during a peak are tolerated, unless you add --success-rate");
+}
+
+// Exit codes from 128 on are those of signals, such as the fault's. An init container may wait for the dependency.
+bool ExitedAtStart(const Observation& observed) {
+  return !observed.started_during_fault && std::ranges::any_of(observed.pods_after, [&](const api::Value& pod) {
+    return !observed.spared.contains(pod["metadata"]["uid"].str()) && pod["spec"]["initContainers"].empty() &&
+           std::ranges::any_of(pod["status"]["containerStatuses"].items(), [](const api::Value& status) {
+             const int64_t code = status["lastState"]["terminated"]["exitCode"].AsInt();
+             return code > 0 && code < 128;
+           });
+  });
 }
 
 void JudgeStart(const Observation& observed, const AuditOptions& options, Claim& claim) {
@@ -154,6 +195,11 @@ void JudgeSlowPod(const Observation& observed, AuditOptions options, Claim& clai
 void JudgeHungPod(const Observation& observed, const AuditOptions& options, Claim& claim) {
   if (observed.measured.failed == 0 && !observed.was_noticed) claim.Limit("no request or probe noticed a pause");
   if (observed.measured.outage <= options.tolerated || EndedEarly(observed)) return;
+  const auto has_liveness_probe = [](const api::Value& pod) {
+    return std::ranges::any_of(pod["spec"]["containers"].items(), [](auto& each) { return each.Has("livenessProbe"); });
+  };
+  if (std::ranges::none_of(observed.pods_before, has_liveness_probe))
+    claim.Limit("without a livenessProbe, a container that hangs is never restarted");
   if (observed.was_noticed) return void(claim.Limit(kUntilOutOfService));
   JudgeOutage(observed, options, claim);
 }
@@ -175,7 +221,9 @@ void JudgeTraffic(Check check, const Observation& observed, const std::set<Weakn
     case kDnsOutage:
       claim.Limit("a DNS cache that lasts longer than " + FormatDuration(observed.duration) + " would hide an outage");
       return JudgeImpairment(observed, options, claim);
-    case kSlowDependency: return JudgeImpairment(observed, options, claim);
+    case kSlowDependency: return JudgeSlowDependency(observed, options, claim);
+    case kDependencyFailover: return JudgeFailover(observed, options, claim);
+    case kPeakTraffic: return JudgePeak(observed, options, claim);
     case kStartWithoutDependency: return JudgeStart(observed, options, claim);
     case kHungPod: return JudgeHungPod(observed, options, claim);
     case kSlowPod: return JudgeSlowPod(observed, options, claim);
@@ -235,6 +283,7 @@ Claim ClaimOfCheck(Check check, const Observation& observed, const std::set<Weak
   // The workload is not to blame for what follows from that.
   if (!observed.lost_dependency.empty()) return claim.Doubt(observed.lost_dependency);
   if (observed.was_cut_short) claim.Doubt("the fault was aborted, because " + observed.aborted);
+  if (check == Check::kPeakTraffic && IsHealthCheck(observed)) claim.Limit("the peak consisted of health checks");
   if (NeedsRealWork(check) && IsHealthCheck(observed)) {
     claim.Doubt(
         "a health check may not use the dependencies; name a real request with --path or --method, or leave this check "
@@ -260,33 +309,16 @@ Claim ClaimOfCheck(Check check, const Observation& observed, const std::set<Weak
     claim.Doubt(observed.traffic.message());
   }
   if (is_judged) JudgeTraffic(check, observed, weaknesses, options, claim);
+  if (observed.RanOutOfMemory()) claim.Refute("a container ran out of memory");
+  if (observed.exceeded_storage) claim.Refute("a pod was evicted, because it exceeded a limit of its storage");
+  if (observed.traffic.ok() && options.traffic.expected.empty() && observed.final_body_size > 0 &&
+      10 * observed.final_body_size < 8 * observed.baseline.BodySize())
+    claim.Limit("the responses have become shorter, so data may be lost; --expect can check their content");
   if (ReplacesPods(check)) JudgeReplacement(observed, weaknesses, options, claim);
   if (Widens(check) && !observed.spared.empty()) claim.Limit("the fault was not widened to all pods");
   if (check == Check::kContainerCrash)
     claim.Needs(observed.Restarts() > 0, "a container was restarted", "no container was restarted");
   return claim.Needs(options.traffic.unit() + " succeeded", {.count = measured.requests - measured.failed});
-}
-
-// Starved pods miss timeouts, fail probes and lose the races of a rollout by themselves. The signs are a latency that
-// varied widely without a fault, and that came close to the timeout with it.
-std::string WhyOverloaded(const Observation& observed, const TrafficSpec& traffic) {
-  const Measurement& baseline = observed.baseline;
-  const Duration median = baseline.latencies.Percentile(50);
-  const bool is_erratic = median > 0s && baseline.slowest - median > traffic.timeout / 6;
-  if (!is_erratic || observed.measured.slowest < traffic.timeout * 2 / 3) return "";
-  return "the workload or its nodes may be overloaded: without a fault, " + traffic.unit() + " already took up to " +
-         RoundedText(baseline.slowest) + "; lower --rate, or raise --request-timeout";
-}
-
-// No shortage of CPU time takes all pods away, or makes an application keep returning errors.
-bool StandsUnderOverload(const CheckResult& result) {
-  using enum Weakness;
-  constexpr std::array kOfSettings = {kOneReplica,          kNoDisruptionBudget, kOneNode,    kOneZone,
-                                      kRolloutStopsAllPods, kRolloutHasNoRoom,   kDataInPods, kProbeMissesHang,
-                                      kStaleAddress,        kNoRecoveryFromCrash};
-  const Measurement& measured = result.observed.measured;
-  return std::ranges::find_first_of(result.causes, kOfSettings) != result.causes.end() ||
-         (result.observed.IsLasting() && 2 * measured.rejected > measured.failed);
 }
 
 template <typename T>
@@ -361,8 +393,11 @@ CheckResult Judge(Check check, const Observation& observed, const std::set<Weakn
   if (!verdict.passed()) parts.push_back(reason);
   result.message = Join(parts, "; ");
   if (verdict.failed()) result.causes = CausesOf(check, observed, weaknesses);
-  if (const std::string why = WhyOverloaded(observed, options.traffic);
-      verdict.failed() && !why.empty() && !StandsUnderOverload(result)) {
+  if (verdict.passed() && check == Check::kSlowDependency && MayWaitForDependency(observed, options))
+    result.risks = {Weakness::kWaitsForDependency};
+  if (verdict.passed() && check == Check::kStartWithoutDependency && ExitedAtStart(observed))
+    result.risks = {Weakness::kExitsAtStart};
+  if (const std::string why = verdict.failed() ? WhyOverloadMayExplain(result) : ""; !why.empty()) {
     result.claim.refutations.clear();
     result.claim.Doubt(why);
     result.outcome = Outcome::kInconclusive;
@@ -396,6 +431,7 @@ CheckResult Merged(std::vector<CheckResult> rounds) {
       round.claim.limits = {"not checked for " + round.message};
     AddMissing(round.claim.limits, merged.claim.limits);
     AddMissing(round.causes, merged.causes);
+    AddMissing(round.risks, merged.risks);
   }
   return merged;
 }

@@ -20,6 +20,7 @@ struct CheckResult {
   Duration duration{};
   reports::Claim claim = {};                // empty if the check did not run
   reports::Findings findings = {};          // of a failure; see findings.h
+  std::vector<Weakness> risks = {};         // that the check has shown, but tolerates
   std::set<std::string> dependencies = {};  // for which it has a verdict
 };
 
@@ -29,6 +30,9 @@ CheckResult Judge(Check check, const Observation& observed, const std::set<Weakn
 CheckResult Merged(std::vector<CheckResult> rounds);
 // Returns the weaknesses that explain a failed check.
 std::vector<Weakness> CausesOf(Check check, const Observation& observed, const std::set<Weakness>& weaknesses);
+
+// Returns why the nodes rather than the workload may have failed a check, or "".
+std::string WhyOverloadMayExplain(const CheckResult& failed);
 
 // The request that the traffic has sent, if any check has run.
 std::optional<TrafficRequest> RequestOf(const std::vector<CheckResult>& results);

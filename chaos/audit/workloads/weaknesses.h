@@ -48,6 +48,15 @@ enum class Weakness : unsigned char {
   kNoFailover,
   kStaleAddress,
   kDependencyLostState,
+  kDependencyLostSetup,  // although it has a persistent volume
+  kNoTimeout,
+  kExitsAtStart,
+  kNewPodDiffers,
+  kOutOfStorage,
+  kOutOfDescriptors,
+  kProbeFailsUnderLoad,
+  kExitsUnderLoad,
+  kNoRecoveryFromLoad,
 };
 
 inline bool IsRisk(Weakness weakness) { return weakness < Weakness::kContainerWithoutPreStop; }

@@ -13,22 +13,25 @@ def _expect_outcome(result: Result, outcome: str, exit_code: int) -> None:
     assert found == (outcome, exit_code), f"expected {outcome} with the exit code {exit_code}"
 
 
-def passes(*more_checks: str) -> Expectation:
-    """The checks of pods and `more_checks` must really have passed, rather than have been left out."""
+def passes(*more_checks: str, of_pods: tuple[str, ...] = CHECKS_OF_PODS) -> Expectation:
+    """These checks must really have passed, rather than have been left out."""
     def expect(result: Result) -> None:
         _expect_outcome(result, "pass", 0)
-        missing = {*CHECKS_OF_PODS, *more_checks} - {c["name"] for c in result.checks() if c["outcome"] == "pass"}
+        missing = {*of_pods, *more_checks} - {c["name"] for c in result.checks() if c["outcome"] == "pass"}
         assert not missing, f"expected a pass of {sorted(missing)}"
     return expect
 
 
 def fails(causes: dict[str, str]) -> Expectation:
-    """`causes` has all checks that run, each with the IDs of the causes of its failure, separated by commas."""
+    """`causes` has all checks that run, each with the IDs of the causes of its failure, separated by commas.
+
+    A check without causes must pass.
+    """
     def expect(result: Result) -> None:
         _expect_outcome(result, "fail", 1)
         found = {check["name"]: (check["outcome"], ",".join(cause["id"] for cause in check["causes"]))
                  for check in result.checks()}
-        assert found == {name: ("fail", ids) for name, ids in causes.items()}, f"expected the failures {causes}"
+        assert found == {name: ("fail" if ids else "pass", ids) for name, ids in causes.items()}, f"expected {causes}"
     return expect
 
 

@@ -24,6 +24,7 @@ NEEDS_BACKEND = {"slow-dependency": "waits-for-dependency", "dns-outage": "needs
 PROXY_CLIENT = client(f"http://web:{PROXY_PORT}/")
 GRPC_CLIENT = client(f"grpc://web:{PORT}")
 REPLACES = "--replace-dependencies --recover-within=30s"
+PEAK = "--rate=20 --peak-rate=200"
 SUBMIT = ("/app", "submit")
 
 
@@ -35,6 +36,12 @@ def https(flags: str) -> list[Json]:
 def behind_native_sidecar(pre_stop: Json) -> list[Json]:
     sidecar = proxy(restartPolicy="Always", lifecycle={"preStop": pre_stop})
     return [*web(server(), port=PROXY_PORT, initContainers=[sidecar]), PROXY_CLIENT]
+
+
+def at_capacity(probed_path: str) -> list[Json]:
+    """Its two pods can serve 100 requests per second together."""
+    liveness = {"httpGet": http_get(probed_path), "periodSeconds": 2}
+    return [*web(server("--work-time=20ms --slots=1", livenessProbe=liveness)), client()]
 
 
 def fragile(objects: list[Json], causes: dict[str, str], flags: str = "") -> Trial:
@@ -52,7 +59,8 @@ SOUND = {
                         passes(*CHECKS_OF_DEPENDENCIES)),
     "replaced-sound": Trial(
         [*web(server(f"{CALLS_BACKEND} --pooled --patience=2s")), *HEADLESS_BACKEND, client()],
-        passes("dependency-down", "dependency-loss", "pod-and-dependency-loss", "hung-pod", "slow-pod"),
+        passes("dependency-down", "dependency-failover", "dependency-loss", "pod-and-dependency-loss", "hung-pod",
+               "slow-pod"),
         "--replace-dependencies"),
     "https-sound": Trial(https(f"{CALLS_BACKEND} --fallback"), passes(*CHECKS_OF_DEPENDENCIES)),
     "worker-sound": Trial(workers(), passes("slow-dependency", "dependency-outage", "start-without-dependency"),
@@ -62,6 +70,11 @@ SOUND = {
         passes()),
     "keepalive-sound": Trial([*web(server("--work-time=1s")), client()], passes()),
     "sidecar-native-sound": Trial(behind_native_sidecar({"httpGet": http_get("/drain", PROXY_PORT)}), passes()),
+    "peak-sound": Trial(at_capacity("/ready"), passes("peak-traffic", of_pods=()), f"--checks=peak-traffic {PEAK}"),
+    # Requests fail when the backend is slow, but they also fail without it.
+    "required-sound": Trial(
+        [*web(server(f"{CALLS_BACKEND} --pooled --patience=400ms")), *BACKEND, client()],
+        passes("slow-dependency", of_pods=()), "--checks=dependency-down,slow-dependency"),
     "headless": Trial([*web(server(), cluster_ip="None"), client()], passes()),
     "root-404": Trial([*web(server("--root=missing")), client(f"http://web:{PORT}/orders")], passes()),
     "root-401": Trial([*web(server("--root=token", env=[TOKEN])), TOKEN_SECRET, client(env=[TOKEN])], passes(),
@@ -120,6 +133,11 @@ OF_STATES = {
                           {"dependency-loss": "dependency-lost-state"}, REPLACES),
     "no-reconnect": fragile([*web(server(f"{CALLS_BACKEND} --flaw=gives-up")), *BACKEND, client()],
                             {"dependency-down": "no-reconnect"}, "--recover-within=20s"),
+    "no-timeout": fragile([*web(server(f"{CALLS_REDIS} --flaw=waits-forever")), *redis(), client()],
+                          {"dependency-failover": "no-timeout"}, "--recover-within=30s"),
+    "late-fallback": fragile([*web(server(f"{CALLS_BACKEND} --fallback --patience=10s")), *BACKEND, client()],
+                             {"dependency-down": "", "dependency-outage": "waits-for-dependency"}),
+    "probe-waits-in-line": fragile(at_capacity("/"), {"peak-traffic": "probe-fails-under-load"}, PEAK),
     "exits": fragile([*web(server(f"{CALLS_BACKEND} --flaw=exits")), *BACKEND, client()],
                      {"dependency-down": "exits-without-dependency"}),
     "optional-at-start": fragile(

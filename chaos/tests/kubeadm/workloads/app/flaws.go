@@ -6,6 +6,7 @@ import (
 	"log"
 	"net"
 	"net/url"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -42,6 +43,8 @@ func flawedCall(target, flaw string) call {
 		parsed := must(url.Parse(target))
 		parsed.Host = net.JoinHostPort(must(net.LookupHost(parsed.Hostname()))[0], parsed.Port())
 		return freshCall(parsed.String())
+	case "waits-forever":
+		return withoutTimeout(must(url.Parse(target)).Host)
 	case "seeds-once":
 		return readsSeed(must(url.Parse(target)).Host)
 	}
@@ -56,6 +59,18 @@ func unlessBroken(broken *atomic.Bool, next call) call {
 			return errors.New("the client is closed")
 		}
 		return next(ctx)
+	}
+}
+
+// withoutTimeout shares one connection to Redis, and gives it up only after an error.
+func withoutTimeout(address string) call {
+	var lock sync.Mutex
+	connection := redisConnection{address: address}
+	return func(context.Context) error {
+		lock.Lock()
+		defer lock.Unlock()
+		_, err := connection.send(context.Background(), "PING")
+		return err
 	}
 }
 

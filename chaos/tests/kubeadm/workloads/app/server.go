@@ -16,6 +16,7 @@ type service struct {
 	dependency  call
 	patience    time.Duration
 	hasFallback bool
+	slots       chan struct{} // of the requests in progress
 }
 
 // A frontend serves one protocol.
@@ -42,7 +43,9 @@ func (s *service) work() error {
 	if err := s.checkWarm(); err != nil {
 		return err
 	}
+	s.slots <- struct{}{}
 	time.Sleep(s.workTime)
+	<-s.slots
 	if err := s.checkDependency(); err != nil && !s.hasFallback {
 		return err
 	}
@@ -58,12 +61,14 @@ func runServer(running context.Context, flags *flag.FlagSet, arguments []string)
 	dependency := flags.String("dependency", "", "a URL that each request calls")
 	pooled := flags.Bool("pooled", false, "reuse the connections to the dependency")
 	flaw := flags.String("flaw", "", "a way to mishandle the dependency; see flawedCall")
+	slots := flags.Int("slots", 10000, "the number of requests that it works on at once")
 	abrupt := flags.Bool("abrupt", false, "abandon the requests in progress on SIGTERM")
 	flags.DurationVar(&s.workTime, "work-time", 0, "the duration of a request")
 	flags.DurationVar(&s.patience, "patience", 900*time.Millisecond, "the timeout of a call to the dependency")
 	flags.BoolVar(&s.hasFallback, "fallback", false, "succeed even if the dependency fails")
 	flags.Parse(arguments)
 
+	s.slots = make(chan struct{}, *slots)
 	if *flaw != "" {
 		s.dependency = flawedCall(*dependency, *flaw)
 	} else if *pooled {
