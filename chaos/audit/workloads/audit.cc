@@ -1,6 +1,7 @@
 #include "chaos/audit/workloads/audit.h"
 
 #include <algorithm>
+#include <map>
 
 #include "chaos/audit/workloads/dependencies.h"
 #include "chaos/audit/workloads/findings.h"
@@ -243,7 +244,7 @@ class Auditor {
     if (std::string why = WhyUnsafe(*planned, *before, plan_.options, cluster_.env().Wall()); !why.empty())
       return {current_, Outcome::kSkipped, std::move(why)};
     Sight sight = SightOf(plan_, traffic_->pod());
-    sight.is_known_optional = optional_.contains(round.dependency.name);
+    sight.is_known_optional = needs_[round.dependency.name] == Need::kOptional;
     check.experiment = planned->experiment;
     run_id_ = NewRunId();
     auto observed = ObserveRound(cluster_, plan_, *planned, *before, *traffic_, sight,
@@ -255,9 +256,7 @@ class Auditor {
     if (!observed.ok()) return {current_, Outcome::kInconclusive, observed.status().message()};
     observed->reach = *reach_;
     observed->unsurveyed = unsurveyed_;
-    observed->need = sight.is_known_optional                     ? Need::kOptional
-                     : required_.contains(round.dependency.name) ? Need::kRequired
-                                                                 : Need::kUnknown;
+    observed->need = needs_[round.dependency.name];
     return Judge(current_, *observed, plan_.weaknesses, plan_.options);
   }
 
@@ -270,13 +269,7 @@ class Auditor {
     if (run_id_.empty()) return result;
     Record(std::exchange(run_id_, ""), result.outcome);
     const Observation& observed = result.observed;
-    const bool was_absent = current_ == Check::kDependencyDown || current_ == Check::kDependencyOutage;
-    if (was_absent && result.outcome == Outcome::kPass && observed.spared.empty() && observed.measured.failed == 0 &&
-        plan_.options.query.empty())
-      optional_.insert(round.dependency.name);
-    // A refusal takes no time, so a request that fails then has no fallback.
-    if (current_ == Check::kDependencyDown && result.outcome == Outcome::kPass && observed.measured.rejected > 0)
-      required_.insert(round.dependency.name);
+    if (const Need need = NeedShownBy(result); need != Need::kUnknown) needs_[round.dependency.name] = need;
     is_unbalanced_ |=
         observed.LostPod() || observed.Restarts() > 0 || observed.BecameUnready() || observed.measured.failed > 0;
     // After a timeout, the node's connection tracking still leads the traffic pod's source port to the lost endpoint.
@@ -328,8 +321,7 @@ class Auditor {
   Time traffic_started_{};
   bool is_unbalanced_ = false;  // its persistent connections no longer reach all pods
   std::optional<Reach> reach_;
-  std::set<std::string> optional_;  // the dependencies without which all pods have served
-  std::set<std::string> required_;  // and those without which requests have failed
+  std::map<std::string, Need> needs_;  // by dependency
   bool has_tried_pod_ = false;
   bool has_surveyed_ = false;
   std::string connections_;  // the result of the survey, as a sentence

@@ -164,7 +164,10 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
   const bool reads_data = !observed.request || !observed.request->is_query;
   if (ReplacesPods(check) && had_data && reads_data && observed.run.recovery && !observed.traffic.ok())
     return {kDataInPods};
-  if (ReplacesPods(check) && reads_data && observed.run.recovery && observed.IsLasting()) return {kNewPodDiffers};
+  // A drain also takes the dependencies of the pods that stay.
+  if (ReplacesPods(check) && check != Check::kDrain && reads_data && observed.run.recovery && observed.IsLasting() &&
+      observed.last.failed > 0)
+    return {kNewPodDiffers};
   std::vector<Weakness> causes = Present({kOneReplica}, weaknesses);
   switch (check) {
     case Check::kSlowDependency:
@@ -192,6 +195,18 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
     case Check::kRollout: causes = Present({kRolloutStopsAllPods}, weaknesses); break;
   }
   return causes.empty() ? CausesOfTurnover(observed, weaknesses) : causes;
+}
+
+Need NeedShownBy(const CheckResult& result) {
+  const Observation& observed = result.observed;
+  const Measurement& measured = observed.measured;
+  const bool was_absent = result.check == Check::kDependencyDown || result.check == Check::kDependencyOutage;
+  if (!was_absent || result.outcome != reports::Outcome::kPass || (observed.request && observed.request->is_query))
+    return Need::kUnknown;
+  if (measured.failed == 0)
+    return observed.spared.empty() && measured.slowest < kLongestFallback ? Need::kOptional : Need::kUnknown;
+  // A refusal takes no time, so requests that keep failing then have no fallback. The reset itself may cost a few.
+  return result.check == Check::kDependencyDown && measured.outage >= 1s ? Need::kRequired : Need::kUnknown;
 }
 
 // Starved pods miss timeouts, fail probes and lose the races of a rollout by themselves. But no shortage of CPU time

@@ -11,7 +11,8 @@ std::vector<Check> ChecksOf(const Situation& situation, const std::string& depen
   std::vector<Check> checks;
   for (const CheckResult& result : results) {
     const Observation& observed = result.observed;
-    const bool is_unnoticed = result.check == Check::kHungPod && observed.measured.failed == 0 && !observed.was_noticed;
+    const bool is_unnoticed = (result.check == Check::kHungPod || result.check == Check::kDependencyFailover) &&
+                              !observed.IsHurt() && !observed.was_noticed;
     const bool has_fault = observed.run.effective_faults > 0 && !is_unnoticed;
     if (has_fault && result.dependencies.contains(dependency) &&
         std::ranges::count(SituationsOf(result.check), situation) > 0)

@@ -50,10 +50,14 @@ bool Observation::RanOutOfMemory() const {
   return std::ranges::any_of(pods_after, [&](const Value& pod) {
     const auto is_same = [&](const Value& old) { return old["metadata"]["uid"] == pod["metadata"]["uid"]; };
     const auto before = std::ranges::find_if(pods_before, is_same);
-    return RestartsOf(pod) > (before == pods_before.end() ? 0 : RestartsOf(*before)) &&
-           std::ranges::any_of(pod["status"]["containerStatuses"].items(), [](const Value& status) {
-             return status["lastState"]["terminated"]["reason"].AsString() == "OOMKilled";
-           });
+    const Value earlier = before == pods_before.end() ? Value() : (*before)["status"]["containerStatuses"];
+    return std::ranges::any_of(pod["status"]["containerStatuses"].items(), [&](const Value& status) {
+      const auto is_unchanged = [&](const Value& old) {
+        return old["name"] == status["name"] && old["restartCount"] == status["restartCount"];
+      };
+      return status["lastState"]["terminated"]["reason"].AsString() == "OOMKilled" &&
+             std::ranges::none_of(earlier.items(), is_unchanged);
+    });
   });
 }
 

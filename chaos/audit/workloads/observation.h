@@ -30,6 +30,9 @@ struct FailureTiming {
 // Where the pods connect to while they fail after a dependency was replaced.
 enum class Dialing : unsigned char { kUnknown, kOldAddress, kDependency, kNothing };
 
+// A third of the shortest outage of the dependencies. A slower request may have waited for the end of the fault.
+inline constexpr Duration kLongestFallback = 5s;
+
 // Whether requests need the round's dependency, as far as earlier checks have shown it.
 enum class Need : unsigned char { kUnknown, kOptional, kRequired };
 
@@ -39,6 +42,7 @@ struct Observation {
   std::optional<TrafficRequest> request;
   Measurement baseline;
   Measurement measured;
+  Measurement last;  // of the seconds by which the recovery was judged
   std::vector<api::Value> pods_before;
   std::vector<api::Value> pods_after;
   std::set<std::string> spared;    // the UIDs of those in `pods_before` that a lasting fault of pods has not hit
@@ -59,7 +63,6 @@ struct Observation {
   bool has_reconnected = false;
   Need need = Need::kUnknown;
   double load = 0;                // the highest one of the nodes that have the pods or the traffic; see LoadPerCpu
-  int64_t final_body_size = 0;    // of the responses after the recovery
   bool exceeded_storage = false;  // the kubelet has evicted a pod for that
   bool had_lasting_dependency = false;  // its pods have persistent volumes
   std::optional<FailureTiming> timing;

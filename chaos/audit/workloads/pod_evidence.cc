@@ -66,13 +66,16 @@ void AddEvents(const Value& pod, std::vector<Value> events, std::vector<std::str
 }
 
 // A container that ended by the audit's SIGKILL says nothing about the failure, whereas one that exited does.
-void AddLog(fixtures::Cluster& cluster, const Value& pod, const Value& status, std::vector<std::string>& lines) {
+void AddLog(fixtures::Cluster& cluster, const Value& pod, const Value& status, Duration age,
+            std::vector<std::string>& lines) {
   constexpr int64_t kKilled = 128 + 9;
   const Value& last = status["lastState"]["terminated"];
   const bool is_previous = status["state"].Has("running") && !last.is_null() &&
                            (last["exitCode"].AsInt() != kKilled || last["reason"].AsString() == "OOMKilled");
   const std::string name = status["name"].str();
-  const std::string log = FetchLog(cluster, pod, "container=" + name + (is_previous ? "&previous=true" : ""));
+  const std::string log = FetchLog(
+      cluster, pod,
+      "container=" + name + "&sinceSeconds=" + std::to_string(age / 1s + 2) + (is_previous ? "&previous=true" : ""));
   for (const std::string& line : LastDistinctLines(log, kMostLogLines)) {
     cli::HideCredentialsInLines(line);
     lines.push_back((is_previous ? "  previous log of " : "  log of ") + name + ": " + reports::Printable(line));
@@ -99,7 +102,8 @@ std::vector<std::string> LastDistinctLines(std::string_view log, size_t most) {
   return lines;
 }
 
-std::vector<std::string> EvidenceOfPod(fixtures::Cluster& cluster, const Value& pod, const std::vector<Value>& events) {
+std::vector<std::string> EvidenceOfPod(fixtures::Cluster& cluster, const Value& pod, const std::vector<Value>& events,
+                                       Duration age) {
   const std::string why = WhyPodIsNotReady(pod);
   const std::string node = pod["spec"]["nodeName"].str();
   std::string state = pod["metadata"]["name"].str() + (node.empty() ? "" : " on " + node) + ": " +
@@ -107,7 +111,7 @@ std::vector<std::string> EvidenceOfPod(fixtures::Cluster& cluster, const Value& 
   for (const Value& status : StatusesOf(pod)) state += StateOf(status);
   std::vector<std::string> lines = {state};
   AddEvents(pod, events, lines);
-  for (const Value& status : StatusesOf(pod)) AddLog(cluster, pod, status, lines);
+  for (const Value& status : StatusesOf(pod)) AddLog(cluster, pod, status, age, lines);
   return lines;
 }
 

@@ -9,9 +9,10 @@
 
 namespace kp::chaos::audit {
 
-// `events` may include those of other pods. A log that cannot be read is left out.
+// `events` may include those of other pods. Log lines that are older than `age` are left out, as is a log that cannot
+// be read.
 std::vector<std::string> EvidenceOfPod(fixtures::Cluster& cluster, const api::Value& pod,
-                                       const std::vector<api::Value>& events);
+                                       const std::vector<api::Value>& events, Duration age);
 
 // Returns the last `most` lines that differ in more than their numbers, because an access log would bury the rest.
 // The last line that reports an error precedes them, because a stack trace would bury that.

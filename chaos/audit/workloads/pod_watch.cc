@@ -48,6 +48,8 @@ PodWatch::PodWatch(fixtures::Cluster& cluster, const Subject& subject, const Tar
 
 void PodWatch::OnPod(const Value& pod) {
   const api::PodView view(pod);
+  // Evicted pods stay until they are collected.
+  if (view.HasEnded() && !lives_.contains(pod["metadata"]["uid"].str())) return;
   PodLife& life = lives_[pod["metadata"]["uid"].str()];
   const auto note = [this](std::optional<Time>& time, bool has_happened) {
     if (has_happened && !time) time = env_.Now();

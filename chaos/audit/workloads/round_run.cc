@@ -19,9 +19,6 @@ using api::Value;
 namespace {
 
 constexpr Duration kSteeringPeriod = 500ms;
-// A workload that has been hurt must serve for this long before it counts as recovered.
-constexpr size_t kLeastCalmSeconds = 6;
-constexpr size_t kMostCalmSeconds = 30;
 constexpr size_t kMostDescribedPods = 2;
 
 Time RecoveryOf(const ExperimentResult& run, Time start) {
@@ -138,11 +135,7 @@ class RoundRun {
     steering_.Update(signs);
   }
 
-  size_t SecondsToReachAPod() const {
-    return static_cast<size_t>(RequestsToReachAPod(target_) / plan_.options.traffic.rate);
-  }
-  // A single pod that still fails must get a request in that time.
-  size_t CalmSeconds() const { return std::clamp(SecondsToReachAPod(), kLeastCalmSeconds, kMostCalmSeconds); }
+  size_t CalmSeconds() const { return static_cast<size_t>(CalmTimeOf(target_, plan_.options) / 1s); }
 
   void AddSteering(Observation& observed) const {
     observed.aborted = steering_.aborted();
@@ -175,11 +168,12 @@ class RoundRun {
     TrafficRecovery recovery{.compares_latency = options.query.empty()};
     if (pod_.Between(start_, Now()).failed > 0) {
       recovery.calm_seconds = CalmSeconds();
-      if (SecondsToReachAPod() > kMostCalmSeconds && options.query.empty())
+      if (RequestsToReachAPod(target_) / options.traffic.rate * 1s > CalmTimeOf(target_, options) &&
+          options.query.empty())
         observed.run.claim.Limit("at this --rate, a single pod that has not recovered can go unnoticed");
     }
     observed.traffic = pod_.AwaitRecovery(observed.run.recovery ? options.serve_within : 0s, recovery);
-    observed.final_body_size = pod_.Latest(recovery.calm_seconds).BodySize();
+    observed.last = pod_.Latest(recovery.calm_seconds);
     observed.measured = options.objective.empty() ? pod_.Between(start_, Now())
                                                   : pod_.UntilRecovery(start_, RecoveryOf(observed.run, start_) + lag);
     std::erase_if(observed.run.timeline, [&](const reports::TimelineEntry& entry) {
@@ -236,7 +230,8 @@ class RoundRun {
     for (size_t i = 0; i < std::min(lives.size(), kMostDescribedPods); ++i) {
       // Pods that were merely hit have all logged the same.
       if (trouble(lives[i]) < (i == 0 ? 1 : 3)) break;
-      std::ranges::copy(EvidenceOfPod(cluster_, lives[i].latest, events), std::back_inserter(observed.evidence));
+      std::ranges::copy(EvidenceOfPod(cluster_, lives[i].latest, events, Now() - start_),
+                        std::back_inserter(observed.evidence));
     }
   }
 

@@ -101,7 +101,8 @@ Duration DurationOf(Check check, const Target& target, const AuditOptions& optio
     case kDependencyOutage: return std::max(wanted.value_or(kShortestFaultTime), probes);
     case kDependencyDown: return wanted.value_or(std::clamp<Duration>(2 * ProbeCycleOf(target), 10s, 24s));
     case kPeakTraffic: return wanted.value_or(std::max(liveness, kShortestPeakTime));
-    case kDependencyFailover: return options.serve_within;  // an upper limit
+    // An upper limit, which includes the time that it takes to see a recovery.
+    case kDependencyFailover: return options.serve_within + CalmTimeOf(target, options) + options.traffic.timeout + 3s;
     case kHungPod: return std::max(kShortestFaultTime, probes + kProbeMargin);
     // These are upper limits. The kubelet's back-off is at most five minutes.
     case kStartWithoutDependency: return 6min + 3 * kLongestStart;
@@ -309,6 +310,13 @@ Value ExperimentSpecOf(const Round& round, const Subject& subject, const AuditOp
   return HitsWholeNode(round.check) ? spec : spec.With("settle", "3s");
 }
 
+// Half of the requests open a connection, for which the Service chooses a pod at random.
+int64_t RequestsToReachAPod(const Target& target) { return 10 * target.replicas(); }
+
+Duration CalmTimeOf(const Target& target, const AuditOptions& options) {
+  return std::clamp<Duration>(RequestsToReachAPod(target) / options.traffic.rate * 1s, 6s, 30s);
+}
+
 Duration ProbeCycleOf(const Target& target) {
   int64_t longest = 0;
   for (const Value& container : LongRunningContainers(target)) {
@@ -326,12 +334,12 @@ Duration StartTimeOf(const Target& target) {
   for (const Value& pod : target.pods) {
     const api::PodView view(pod);
     const auto ready = ParseRfc3339(view.Condition("ContainersReady")["lastTransitionTime"].AsString());
-    Duration longest{};
+    // One container may have restarted alone.
     for (const Value& status : view.ContainerStatuses()) {
       const auto started = ParseRfc3339(status["state"]["running"]["startedAt"].AsString());
-      longest = ready.ok() && started.ok() ? std::max<Duration>(longest, *ready - *started) : kLongestStart;
+      if (view.IsReady() && ready.ok() && started.ok())
+        shortest = std::clamp<Duration>(*ready - *started, 0s, shortest);
     }
-    if (view.IsReady()) shortest = std::min(shortest, longest);
   }
   return shortest;
 }

@@ -30,6 +30,10 @@ Round Aimed(Round round, const Target& target, const AuditOptions& options);
 // Returns the spec of the round's experiment.
 api::Value ExperimentSpecOf(const Round& round, const Subject& subject, const AuditOptions& options);
 
+// The number of requests among which a given pod almost certainly gets one.
+int64_t RequestsToReachAPod(const Target& target);
+// The time for which a workload that has been hurt must serve, so that a single pod that still fails gets a request.
+Duration CalmTimeOf(const Target& target, const AuditOptions& options);
 // The time after which each probe of the workload has run at least once.
 Duration ProbeCycleOf(const Target& target);
 // The time from the start of the containers until a pod was ready, as far as the pods' statuses show it.

@@ -33,6 +33,7 @@ Observation Observed(int64_t failed, const api::Value& pod_after = Pod()) {
 
 Observation Lasting(Observation observed) {
   observed.traffic = {Code::kDeadlineExceeded, "requests kept failing"};
+  observed.last = {.requests = 50, .failed = 20};
   return observed;
 }
 
@@ -177,6 +178,32 @@ TEST(Judge, ARequiredDependencyMayBeTooSlowUnlessTheUserNamesTheLatency) {
   EXPECT_EQ(Judge(kSlowDependency, observed, {}, {}).outcome, Outcome::kFail);
 }
 
+TEST(Need, FollowsFromWhatRequestsDidWithoutTheDependency) {
+  const auto need = [](Check check, int64_t failed, Duration slowest = 0s) {
+    Observation observed = Observed(failed);
+    observed.measured.slowest = slowest;
+    return NeedShownBy(Judge(check, observed, {}, {}));
+  };
+  EXPECT_EQ(need(kDependencyDown, 0), Need::kOptional);
+  EXPECT_EQ(need(kDependencyDown, 0, 9s), Need::kUnknown);
+  EXPECT_EQ(need(kDependencyDown, 1), Need::kUnknown);
+  EXPECT_EQ(need(kDependencyDown, 80), Need::kRequired);
+  EXPECT_EQ(need(kDependencyOutage, 80), Need::kUnknown);
+}
+
+TEST(Judge, AnEarlierLackOfMemoryIsNoFailure) {
+  const auto pod = [](int killed, int starved) {
+    const api::Value old = Yaml("{name: b, lastState: {terminated: {reason: OOMKilled}}}");
+    return Pod().With({"status", "containerStatuses"},
+                      api::Arr({Yaml("name: a").With("restartCount", killed), old.With("restartCount", starved)}));
+  };
+  Observation observed = Observed(0, pod(1, 1));
+  observed.pods_before = {pod(0, 1)};
+  EXPECT_EQ(Judge(kContainerCrash, observed, {}, {}).outcome, Outcome::kPass);
+  observed.pods_after = {pod(1, 2)};
+  EXPECT_THAT(Judge(kContainerCrash, observed, {}, {}).causes, ElementsAre(kOutOfMemory));
+}
+
 TEST(Judge, APodMustGiveUpSilentConnections) {
   Observation observed = Observed(80);
   EXPECT_THAT(Judge(kDependencyFailover, observed, {}, {}).causes, ElementsAre(kNoTimeout));
@@ -225,9 +252,9 @@ TEST(Judge, AContainerThatExitsAtItsStartIsARisk) {
 TEST(Judge, ShorterResponsesAreALimit) {
   Observation observed = Observed(0);
   observed.baseline = {.requests = 10, .bytes = 540};
-  observed.final_body_size = 53;
+  observed.last = {.requests = 10, .bytes = 530};
   EXPECT_THAT(Judge(kDependencyLoss, observed, {}, {}).claim.limits, ElementsAre());
-  observed.final_body_size = 31;
+  observed.last.bytes = 310;
   EXPECT_THAT(Judge(kDependencyLoss, observed, {}, {}).message, HasSubstr("--expect"));
 }
 

@@ -30,9 +30,6 @@ Duration AbortWindow(const AuditOptions& options) {
   return options.abort_below ? 10s : std::chrono::ceil<std::chrono::seconds>(kDefaultWindow + options.tolerated);
 }
 
-// Half of the requests open a connection, for which the Service chooses a pod at random.
-int64_t RequestsToReachAPod(const Target& target) { return 10 * target.replicas(); }
-
 Steering::Steering(const Round& round, const Target& target, const AuditOptions& options, Measurement baseline,
                    const Sight& sight)
     : round_(round),

@@ -38,9 +38,6 @@ struct Sight {
   Duration lag{};
 };
 
-// The number of requests among which a given pod almost certainly gets one.
-int64_t RequestsToReachAPod(const Target& target);
-
 class Steering {
  public:
   Steering(const Round& round, const Target& target, const AuditOptions& options, Measurement baseline,

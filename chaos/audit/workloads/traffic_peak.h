@@ -2,7 +2,8 @@
 #pragma once
 
 #include <functional>
-#include <memory>
+#include <optional>
+#include <string>
 
 #include "chaos/audit/workloads/plan.h"
 #include "chaos/experiments/host/guarded_traffic.h"
@@ -31,6 +32,7 @@ class TrafficPeak : public Disruption {
   fixtures::Cluster& cluster_;
   const std::string name_;
   const Duration duration_;
+  const std::optional<double> success_rate_;
   const ReadVariable& variable_;
   const std::function<bool()> has_seen_enough_;
   GuardedTraffic traffic_;

@@ -61,7 +61,7 @@ PodTrial Failed(fixtures::Cluster& cluster, const Value& pod, bool is_broken) {
   const auto events = FetchList(cluster, client::kEvents, pod["metadata"]["namespace"].str(),
                                 {.field_selector = "involvedObject.name=" + pod["metadata"]["name"].str()});
   return {Status(Code::kFailedPrecondition, "an additional pod does not become ready: " + WhyPodIsNotReady(pod)),
-          is_broken, EvidenceOfPod(cluster, pod, events.ok() ? *events : std::vector<Value>())};
+          is_broken, EvidenceOfPod(cluster, pod, events.ok() ? *events : std::vector<Value>(), 24h)};
 }
 
 PodTrial AwaitStart(fixtures::Cluster& cluster, const client::ObjectRef& ref, Duration timeout,

@@ -25,8 +25,6 @@ constexpr Duration kFullOutage = 10s;
 // The kubelet and the Service's proxy need a few seconds to take a crashed container out of service. The
 // requests that were in progress are lost, too.
 constexpr Duration kCrashOutage = 10s;
-// A third of the shortest outage of the dependencies.
-constexpr Duration kLongestFallback = 5s;
 constexpr char kUntilOutOfService[] = "any workload loses requests until a failed pod or connection is out of service";
 
 std::string Summary(const Measurement& measured, const TrafficSpec& traffic) {
@@ -136,18 +134,22 @@ void JudgeImpairment(const Observation& observed, const AuditOptions& options, C
 // Some latency of a dependency fails every request that needs it, and only the user knows how much must be survived.
 bool MayWaitForDependency(const Observation& observed, const AuditOptions& options) {
   return observed.need == Need::kRequired && !options.must_survive_latency && !options.are_dependencies_optional &&
-         options.objective.empty() && observed.measured.outage > options.tolerated;
+         options.objective.empty();
 }
 
 void JudgeSlowDependency(const Observation& observed, const AuditOptions& options, Claim& claim) {
   if (!MayWaitForDependency(observed, options)) return JudgeImpairment(observed, options, claim);
   RefuteRestarts(observed, claim);
-  claim.Limit("requests that fail because a required dependency is slow are tolerated, unless you add --latency");
+  if (observed.IsHurt())
+    claim.Limit("requests that fail because a required dependency is slow are tolerated, unless you add --latency");
 }
 
 void JudgeFailover(const Observation& observed, const AuditOptions& options, Claim& claim) {
-  if (!observed.has_reconnected && observed.IsHurt() && !EndedEarly(observed)) {
-    claim.Refute("the pod did not serve again within " + FormatDuration(observed.duration) +
+  if (options.traffic.connections == "persistent") claim.Limit("persistent connections may have left the pod for good");
+  if (!observed.IsHurt()) {
+    claim.Limit("no request noticed the silent connections, so a background task may still have waited for them");
+  } else if (!observed.has_reconnected && !EndedEarly(observed)) {
+    claim.Refute("the pod did not serve again within " + FormatDuration(options.serve_within) +
                  ", although new connections would have worked");
   } else if (observed.measured.outage > options.tolerated) {
     claim.Limit(kUntilOutOfService);
@@ -311,8 +313,8 @@ Claim ClaimOfCheck(Check check, const Observation& observed, const std::set<Weak
   if (is_judged) JudgeTraffic(check, observed, weaknesses, options, claim);
   if (observed.RanOutOfMemory()) claim.Refute("a container ran out of memory");
   if (observed.exceeded_storage) claim.Refute("a pod was evicted, because it exceeded a limit of its storage");
-  if (observed.traffic.ok() && options.traffic.expected.empty() && observed.final_body_size > 0 &&
-      10 * observed.final_body_size < 8 * observed.baseline.BodySize())
+  if (observed.traffic.ok() && options.traffic.expected.empty() && observed.last.requests > observed.last.failed &&
+      10 * observed.last.BodySize() < 8 * observed.baseline.BodySize())
     claim.Limit("the responses have become shorter, so data may be lost; --expect can check their content");
   if (ReplacesPods(check)) JudgeReplacement(observed, weaknesses, options, claim);
   if (Widens(check) && !observed.spared.empty()) claim.Limit("the fault was not widened to all pods");
@@ -370,6 +372,8 @@ void AddLimits(const std::vector<CheckResult>& results, const TrafficSpec& traff
         "the traffic pod's image is of an earlier release, which takes redirects and connections that are closed at "
         "once for successes");
   }
+  if (generation == 2 || generation == 3)
+    claim.Limit("the traffic pod's image is of an earlier release, which does not notice an overloaded node");
   claim.Limit(LimitOfTraffic(RequestOf(results), traffic, generation));
 }
 
@@ -393,7 +397,8 @@ CheckResult Judge(Check check, const Observation& observed, const std::set<Weakn
   if (!verdict.passed()) parts.push_back(reason);
   result.message = Join(parts, "; ");
   if (verdict.failed()) result.causes = CausesOf(check, observed, weaknesses);
-  if (verdict.passed() && check == Check::kSlowDependency && MayWaitForDependency(observed, options))
+  if (verdict.passed() && check == Check::kSlowDependency && MayWaitForDependency(observed, options) &&
+      observed.measured.outage > options.tolerated)
     result.risks = {Weakness::kWaitsForDependency};
   if (verdict.passed() && check == Check::kStartWithoutDependency && ExitedAtStart(observed))
     result.risks = {Weakness::kExitsAtStart};

@@ -31,6 +31,7 @@ CheckResult Merged(std::vector<CheckResult> rounds);
 // Returns the weaknesses that explain a failed check.
 std::vector<Weakness> CausesOf(Check check, const Observation& observed, const std::set<Weakness>& weaknesses);
 
+Need NeedShownBy(const CheckResult& result);
 // Returns why the nodes rather than the workload may have failed a check, or "".
 std::string WhyOverloadMayExplain(const CheckResult& failed);
 
