@@ -211,7 +211,7 @@ Need NeedShownBy(const CheckResult& result) {
 
 // Starved pods miss timeouts, fail probes and lose the races of a rollout by themselves. But no shortage of CPU time
 // takes all pods away, or makes an application keep returning errors.
-std::string WhyOverloadMayExplain(const CheckResult& failed) {
+std::string WhyOverloadMayExplain(const CheckResult& failed, const TrafficSpec& traffic) {
   using enum Weakness;
   constexpr std::array kIndependent = {kOneReplica,          kNoDisruptionBudget, kOneNode,    kOneZone,
                                        kRolloutStopsAllPods, kRolloutHasNoRoom,   kDataInPods, kProbeMissesHang,
@@ -219,7 +219,12 @@ std::string WhyOverloadMayExplain(const CheckResult& failed) {
   const Observation& observed = failed.observed;
   const bool keeps_rejecting = observed.IsLasting() && 2 * observed.measured.rejected > observed.measured.failed;
   const bool stays_down = std::ranges::count(failed.causes, kNoRecoveryFromCrash) > 0 && !observed.run.recovery;
-  if (observed.load < kOverload || keeps_rejecting || stays_down ||
+  // Starvation that lets a tenth of the requests time out would also slow down a tenth of the others.
+  const Measurement& measured = observed.measured;
+  const bool only_some_hang = measured.timed_out && !ReplacesPods(failed.check) && observed.Restarts() == 0 &&
+                              10 * measured.failed >= measured.requests &&
+                              measured.latencies.Percentile(90) < traffic.timeout / 3;
+  if (observed.load < kOverload || keeps_rejecting || stays_down || only_some_hang ||
       std::ranges::find_first_of(failed.causes, kIndependent) != failed.causes.end())
     return "";
   return "a node was overloaded, with a load average of " + std::to_string(std::lround(observed.load)) +

@@ -222,7 +222,7 @@ std::pair<std::string, Value> FaultsOfPods(const Round& round, const Target& tar
     case kPeakTraffic:
       return {"raises the traffic to " + std::to_string(options.peak_rate) + " " + options.traffic.unit() +
                   " per second" + during,
-              Value::EmptyArray()};
+              Value()};
     case kPodLoss: return {"deletes one pod", Arr({pod.With("fault", "delete-pods")})};
     case kEviction:
       return {"evicts all pods that disruption budgets allow, as drains of several nodes do",
@@ -302,10 +302,9 @@ Value ExperimentSpecOf(const Round& round, const Subject& subject, const AuditOp
   const auto slowly = [](const Value& probe) { return probe.With("interval", "250ms"); };
   Value probes = Arr({slowly(target.AvailabilityProbe(24h)), slowly(target.TerminationProbe(24h))});
   if (ReplacesDependencies(round.check)) probes = probes.Append(slowly(DependencyProbe(round.dependency)));
-  const Value spec = Obj({{"about", about},
-                          {"steadyState", probes},
-                          {"faults", faults},
-                          {"recoverWithin", FormatDuration(options.recover_within)}});
+  Value spec = Obj({{"about", about}, {"steadyState", probes}});
+  if (!faults.is_null()) spec = spec.With("faults", faults);
+  spec = spec.With("recoverWithin", FormatDuration(options.recover_within));
   // The traffic is watched for longer than this.
   return HitsWholeNode(round.check) ? spec : spec.With("settle", "3s");
 }

@@ -61,6 +61,21 @@ TEST(Checks, CoverEachSituationWithoutTouchingNodes) {
   EXPECT_THAT(covered, testing::IsSupersetOf(AllSituations()));
 }
 
+TEST(Rounds, AreValidExperiments) {
+  Subject subject = Sound();
+  subject.zones = {{"a", "west"}};
+  subject.dependencies = {InCluster("db", Origin::kObserved)};
+  subject.dependencies[0].service = subject.dependencies[0].service.With("spec", Yaml("selector: {app: db}"));
+  subject.target.pods = {Yaml("metadata: {name: cart-1}")};
+  for (const Check check : ChecksInRunOrder()) {
+    Round round = RoundsOf(check, subject).front();
+    round.nodes = {"a"};
+    const api::Value spec = ExperimentSpecOf(Aimed(round, subject.target, {}), subject, {});
+    const auto experiment = Experiment::FromValue(subject.target.ExperimentWith("audit", spec));
+    EXPECT_TRUE(experiment.ok()) << NameOf(check) << ": " << experiment.status().message();
+  }
+}
+
 TEST(Rounds, TakeEachDependencyByItself) {
   Subject subject = Sound();
   subject.dependencies = {InCluster("db", Origin::kObserved), InCluster("a", Origin::kPossible),
@@ -156,6 +171,10 @@ TEST(Judge, AFailureOnAnOverloadedNodeIsNoVerdict) {
   EXPECT_THAT(Judge(kPodLoss, observed, {kOneReplica}, {}).causes, ElementsAre(kOneReplica));
   observed.measured.rejected = 80;
   EXPECT_EQ(Judge(kDependencyDown, Lasting(observed), {}, {}).outcome, Outcome::kFail);
+  observed.measured.timed_out = true;
+  EXPECT_EQ(Judge(kDependencyFailover, observed, {}, {}).outcome, Outcome::kFail);
+  observed.measured.latencies.Add(2s);
+  EXPECT_EQ(Judge(kDependencyFailover, observed, {}, {}).outcome, Outcome::kInconclusive);
 }
 
 TEST(Judge, RequestsMustNotWaitForADependencyThatTheyCanDoWithout) {

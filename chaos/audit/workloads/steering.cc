@@ -70,6 +70,9 @@ void Steering::Update(const Signs& signs) {
   if (Widens(round_.check)) Widen(signs);
   if (round_.check == Check::kStartWithoutDependency) SteerStart(signs);
   if (round_.check == Check::kSlowPod || round_.check == Check::kPeakTraffic) has_seen_enough_ = signs.is_restarting;
+  // The delay is constant, so a probe that has passed once will keep passing.
+  if (round_.check == Check::kSlowPod && !options_.duration && signs.measured >= probe_cycle_ + 2 * kShortestStage)
+    has_seen_enough_ |= !signs.has_failed_probe && !signs.became_unready && signs.traffic.failed == 0;
   if (round_.check == Check::kDependencyFailover) {
     const Measurement& calm = signs.calm;
     // The calm seconds must lie after the agent has begun.

@@ -71,6 +71,18 @@ TEST(Steering, EndsAFailoverOnceThePodIsReadyAndServes) {
   EXPECT_FALSE(has_reconnected(9s, 0, true));
 }
 
+TEST(Steering, LetsASlowPodOutlastItsProbesOnlyIfOneHasFailed) {
+  for (const bool has_failed_probe : {false, true}) {
+    Steering steering = SteeringOf(Check::kSlowPod);
+    steering.Update(After(12s));
+    EXPECT_FALSE(steering.has_seen_enough());
+    Signs signs = After(20s);
+    signs.has_failed_probe = has_failed_probe;
+    steering.Update(signs);
+    EXPECT_EQ(steering.has_seen_enough(), !has_failed_probe);
+  }
+}
+
 TEST(Steering, NeverWidensAfterAnyHarm) {
   std::vector<Signs> harms(3, After(2s));
   harms[0] = After(2s, 1);

@@ -402,7 +402,7 @@ CheckResult Judge(Check check, const Observation& observed, const std::set<Weakn
     result.risks = {Weakness::kWaitsForDependency};
   if (verdict.passed() && check == Check::kStartWithoutDependency && ExitedAtStart(observed))
     result.risks = {Weakness::kExitsAtStart};
-  if (const std::string why = verdict.failed() ? WhyOverloadMayExplain(result) : ""; !why.empty()) {
+  if (const std::string why = verdict.failed() ? WhyOverloadMayExplain(result, options.traffic) : ""; !why.empty()) {
     result.claim.refutations.clear();
     result.claim.Doubt(why);
     result.outcome = Outcome::kInconclusive;

@@ -33,7 +33,7 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
 
 Need NeedShownBy(const CheckResult& result);
 // Returns why the nodes rather than the workload may have failed a check, or "".
-std::string WhyOverloadMayExplain(const CheckResult& failed);
+std::string WhyOverloadMayExplain(const CheckResult& failed, const TrafficSpec& traffic);
 
 // The request that the traffic has sent, if any check has run.
 std::optional<TrafficRequest> RequestOf(const std::vector<CheckResult>& results);
