@@ -1,12 +1,16 @@
 #include "conformance/guest/health/tls_clients.h"
 
 #include <algorithm>
+#include <array>
 
 #include "conformance/guest/health/cluster_records.h"
 #include "conformance/guest/health/node_pods.h"
 #include "conformance/test_image.h"
 #include "fixtures/servers/tls_from_pod.h"
+#include "fixtures/user/environment/user_network.h"
+#include "reference/api/codecs/plain_text.h"
 #include "reference/base/strings.h"
+#include "reference/runtime/joined_files.h"
 
 namespace kp::conformance::health {
 namespace {
@@ -15,6 +19,19 @@ using api::Value;
 using fixtures::TlsExchange;
 
 constexpr Duration kExchangeBudget = 10s;
+
+std::string TrustedCas(runtime::Disk& disk) {
+  const std::string path = cli::Authorities(disk);
+  const Result<std::string> pem = api::PemText(runtime::ReadFileOrFolder(disk, path), path);
+  return pem.ok() ? *pem : "";
+}
+
+// text of: OpenSSL's X509_verify_cert_error_string
+bool HasUnknownIssuer(const TlsExchange& exchange) {
+  const auto says = [&](const char* words) { return exchange.status.message().find(words) != std::string::npos; };
+  return exchange.status.code() == Code::kUnauthenticated &&
+         std::ranges::any_of(std::array{"issuer certificate", "self-signed", "the first certificate"}, says);
+}
 
 class TlsClients {
  public:
@@ -67,13 +84,19 @@ class TlsClients {
       WarnOfExpiry(exam_, "the serving certificate of the kubelet on " + visit_.name(), *exchange.expiry);
   }
 
-  // The CAs that the user's applications trust are unknown, so the chain is not verified.
+  // The user's applications may trust a CA that this machine does not. No client accepts a wrong name or date.
   void CheckUrl(const ReachTarget& target) {
     const std::string request =
         "GET " + target.path + " HTTP/1.1\r\nHost: " + target.host + "\r\nConnection: close\r\n\r\n";
     const auto is_accepted = [](int status) { return status < 500; };
-    const TlsExchange last =
-        Repeat({Pipe(target.host, std::to_string(target.port)), target.host, "", request}, is_accepted);
+    fixtures::TlsFromPod call{Pipe(target.host, std::to_string(target.port)), target.host,
+                              TrustedCas(exam_.cluster().env().disk()), request};
+    if (call.ca_pem.empty() || HasUnknownIssuer(fixtures::ExchangeFromPod(exam_.cluster(), call, kExchangeBudget))) {
+      exam_.Warn({"certificates", "the certificate of " + target.text +
+                                      " was not verified, because its CA is unknown; SSL_CERT_FILE can name it"});
+      call.ca_pem.clear();
+    }
+    const TlsExchange last = Repeat(call, is_accepted);
     if (last.status.code() == Code::kAborted)
       return exam_.LeaveOut(Weight::kEssential, target.text, last.status.message());
     if (last.expiry) WarnOfExpiry(exam_, "the certificate of " + target.text, *last.expiry);
