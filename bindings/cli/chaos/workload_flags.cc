@@ -38,10 +38,11 @@ Result<std::vector<std::string>> ParseAroundWorkloads(int argc, char** argv, Fla
   return workloads;
 }
 
-Result<audit::Target> OnlyWorkload(const Result<std::vector<std::string>>& words, const Ground& ground) {
+Result<audit::Target> OnlyWorkload(const Result<std::vector<std::string>>& words, const Ground& ground,
+                                   decltype(&audit::Target::Parse) parse) {
   if (!words.ok()) return words.status();
   if (words->size() != 1) return BadFlag("expected one workload, such as deployment/web");
-  return audit::Target::Parse(words->front(), NamespaceOf(ground));
+  return parse(words->front(), NamespaceOf(ground));
 }
 
 struct TimeFlag {
@@ -297,7 +298,7 @@ bool NamesFiles(const std::vector<std::string>& words, const Ground& ground) {
   if (words.empty()) return false;
   std::error_code error;
   const std::string& first = words.front();
-  const bool is_workload = audit::Target::Parse(first, "default").ok();
+  const bool is_workload = audit::Target::ParseWithPods(first, "default").ok();
   const bool exists = first == "-" || std::filesystem::exists(first, error);
   return ground.foreign() ? exists && !is_workload : exists || !is_workload;
 }
@@ -316,7 +317,7 @@ Result<AuditCommand> WithFiles(AuditCommand command, FileAudit files, const std:
 }  // namespace
 
 Result<audit::Target> ParseWorkloadCommand(int argc, char** argv, Flags& parser, Ground& ground) {
-  return OnlyWorkload(ParseAroundWorkloads(argc, argv, parser, ground), ground);
+  return OnlyWorkload(ParseAroundWorkloads(argc, argv, parser, ground), ground, audit::Target::Parse);
 }
 
 Result<AuditCommand> ParseAuditCommand(int argc, char** argv) {
@@ -347,7 +348,7 @@ Result<AuditCommand> ParseAuditCommand(int argc, char** argv) {
         {.name = "without a workload", .uses = {"kubeconfig", "context", "namespace", "dry-run", "o", "out"}});
     if (!valid.ok()) return valid;
   } else {
-    const auto target = OnlyWorkload(words, command.ground);
+    const auto target = OnlyWorkload(words, command.ground, audit::Target::ParseWithPods);
     if (!target.ok()) return target.status();
     command.target = *target;
     if (Status valid = own.ApplyTimes(); !valid.ok()) return valid;

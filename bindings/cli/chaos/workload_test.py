@@ -34,7 +34,7 @@ class Workloads(ChaosCase):
 
     def deploy(self, name: str, kind: str = "deployments", pod: Any = (), **spec: Any) -> None:
         labels = {"part": name}
-        pod = {"terminationGracePeriodSeconds": 0, "containers": [{"name": "a", "image": "a"}], **dict(pod)}
+        pod = {"terminationGracePeriodSeconds": 0, "containers": [{"name": "a", "image": "a:1"}], **dict(pod)}
         self.admin.call(APPS + kind, {"metadata": {"name": name}, "spec": {
             "selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}, **spec}})
         field = "numberAvailable" if kind == "daemonsets" else "availableReplicas"
@@ -293,6 +293,18 @@ class Workloads(ChaosCase):
         self.assertIn("the command give-job",
                       self.expect(0, "audit", "deploy/worker", "--image=a", "--plan", "--", "give-job"))
 
+    def test_a_pod_without_a_controller_fails_and_is_left_alone(self) -> None:
+        pod = self.admin.call(CORE + "pods", {"metadata": {"name": "bare", "labels": {"part": "bare"}},
+                                              "spec": {"containers": [{"name": "a", "image": "a:1"}]}})
+        self.addCleanup(self.admin.call, CORE + "pods/bare?gracePeriodSeconds=0", method="DELETE")
+        self.expose("bare", "bare")
+        self.assertIn("[no-controller]", self.expect(1, "audit", "pod/bare", "--image=a", "--allow-disruptive"))
+        self.assertEqual(self.admin.call(CORE + "pods/bare")["metadata"]["uid"], pod["metadata"]["uid"])
+        self.assertRegex(self.expect(0, "audit"), r"pod/bare +no-controller\n")
+        self.assertIn("expected deployment/NAME", self.expect(2, "init", "pod/bare"))
+        self.deploy("owned", "statefulsets", replicas=1)
+        self.assertIn("belongs to the StatefulSet owned", self.expect(2, "audit", "pod/owned-0"))
+
     def test_a_query_goes_to_a_service_of_any_namespace(self) -> None:
         self.deploy("mailer", replicas=1)
         self.admin.call("/api/v1/namespaces/default/services",
@@ -304,7 +316,7 @@ class Workloads(ChaosCase):
 
     def test_refuses_bad_arguments(self) -> None:
         for words, message in ((["--allow-disruptive"], "expected one workload"),
-                               (["pod/a"], "expected deployment/NAME"),
+                               (["job/a"], "expected deployment/NAME"), (["pod/a"], "there is no pod/a"),
                                (["deploy/none"], "there is no deployment/none in the namespace shop"),
                                (["deploy/a", "--checks=flood"], "--only: "), (["deploy/a", "--rate=0"], "--rate: "),
                                (["deploy/a", "-n", ""], "-n must not be empty"), (["deploy/a", "--path=a"], "--path: "),

@@ -194,6 +194,28 @@ Advice AdviceOnBudget(const std::string& id, const std::string& flaw, const Subj
           Budget(name, subject.target, Obj({{"minAvailable", nullptr}, {"maxUnavailable", 1}}))};
 }
 
+Advice AdviceOnNewPods(Weakness weakness) {
+  using enum Weakness;
+  switch (weakness) {
+    case kNoController:
+      return {"no-controller",
+              "Nothing replaces this pod after an eviction or the loss of its node. Use a Deployment."};
+    case kAlwaysPulls:
+      return {"restart-needs-registry",
+              "With imagePullPolicy: Always, no container can restart while the registry is away. Use IfNotPresent "
+              "with a fixed tag or a digest."};
+    case kRolloutSharesVolume:
+      return {"rollout-shares-volume",
+              "A rollout starts the new pod beside the old one. Both then write to one volume, or the new one cannot "
+              "attach it. Use the strategy Recreate, or a StatefulSet."};
+    default:
+      return {"data-in-emptydir",
+              std::string("The data ends with its pod. Keep it in a PersistentVolumeClaim or, if the volume is scratch "
+                          "space, list its name in the workload's annotation ") +
+                  kScratchVolumes + "."};
+  }
+}
+
 Advice AdviceOnAvailability(Weakness weakness, const Subject& subject) {
   using enum Weakness;
   const Target& target = subject.target;
@@ -231,11 +253,7 @@ Advice AdviceOnAvailability(Weakness weakness, const Subject& subject) {
       return {"rollout-has-no-room",
               "There is no room for an additional pod. Add capacity, or let the rollout remove an old pod first.",
               target.replicas() > 1 ? StrategyPatch(subject, 0, 1) : Value()};
-    default:
-      return {"data-in-emptydir",
-              std::string("The data ends with its pod. Keep it in a PersistentVolumeClaim or, if the volume is scratch "
-                          "space, list its name in the workload's annotation ") +
-                  kScratchVolumes + "."};
+    default: return AdviceOnNewPods(weakness);
   }
 }
 
@@ -446,6 +464,7 @@ std::string FieldOf(Weakness weakness, const Target& target) {
   const std::string pod = "spec.template.spec.";
   switch (weakness) {
     case kOneReplica: return "spec.replicas";
+    case kRolloutSharesVolume:
     case kRolloutStopsAllPods:
     case kRolloutHasNoRoom: return target.kind == "Deployment" ? "spec.strategy" : "spec.updateStrategy";
     case kOneNode:
@@ -463,6 +482,7 @@ std::string FieldOf(Weakness weakness, const Target& target) {
     case kReadinessNeedsDependency: return pod + "containers[].readinessProbe";
     case kProbeFailsUnderLoad:
     case kLivenessNeedsDependency: return pod + "containers[].livenessProbe";
+    case kAlwaysPulls: return pod + "containers[].imagePullPolicy";
     case kOutOfMemory: return pod + "containers[].resources.limits.memory";
     default: return "";
   }

@@ -147,7 +147,8 @@ class Auditor {
   std::string WhyNoRounds() const {
     const std::string connections =
         unsurveyed_.empty() ? connections_ : "the pods' connections are unknown: " + unsurveyed_;
-    if (plan_.subject.dependencies.empty()) return "the namespace has no other Service, and " + connections;
+    if (std::ranges::all_of(plan_.subject.dependencies, &Dependency::is_api_server))
+      return "the namespace has no other Service, and " + connections;
     return "no dependency has pods that the audit may replace; " + connections;
   }
 
@@ -164,7 +165,7 @@ class Auditor {
         "no fault was injected, because a lost pod might not come back: " + trial.shown.status().message()};
     if (!trial.is_broken) return result;
     result.outcome = Outcome::kFail;
-    result.causes = {Weakness::kNewPodFails};
+    result.causes = {target_.kind == "Pod" ? Weakness::kNoController : Weakness::kNewPodFails};
     result.observed.evidence = trial.evidence;
     return Concluded(std::move(result), {});
   }

@@ -254,10 +254,12 @@ TEST(Dependencies, AreTheServersOutsideTheWorkloadAndItsPlatform) {
       Yaml("{metadata: {namespace: default, name: kubernetes}, spec: {clusterIPs: [10.96.0.1]}}"),
       Yaml("{metadata: {namespace: shop, name: cart}, spec: {clusterIPs: [10.96.0.2], selector: {shop: cart}}}"),
       Yaml("{metadata: {namespace: data, name: db}, spec: {clusterIPs: [10.96.0.3], selector: {shop: cart}}}")};
-  EXPECT_EQ(DependenciesAmong({"10.96.0.1:443", "10.96.0.2:80", "10.96.0.3:5432", "10.96.0.10:53", "10.0.0.1:8125",
-                               "10.244.1.2:7000", "10.96.0.4:15012", "[2001:db8::1]:443"},
-                              target, services),
-            (Dependencies{{"10.96.0.3", "data/db"}, {"2001:db8::1", "[2001:db8::1]:443"}}));
+  EXPECT_EQ(
+      DependenciesAmong({"10.96.0.1:443", "10.96.0.2:80", "10.96.0.3:5432", "10.96.0.10:53", "10.0.0.1:8125",
+                         "10.244.1.2:7000", "10.96.0.4:15012", "[2001:db8::1]:443"},
+                        target, services),
+      (Dependencies{{"10.96.0.1", kApiServerName}, {"10.96.0.3", "data/db"}, {"2001:db8::1", "[2001:db8::1]:443"}}));
+  EXPECT_EQ(DependenciesAmong({"10.96.0.1:443"}, target, {}), (Dependencies{{"10.96.0.1", kApiServerName}}));
 }
 
 TEST(Judge, HandshakesShowOnlyThatTheServiceHasAnEndpoint) {

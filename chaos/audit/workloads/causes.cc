@@ -73,7 +73,7 @@ std::vector<Weakness> CausesOfLastingFailure(Check check, const Observation& obs
 
 std::vector<Weakness> CausesUnderBadDependency(Check check, const Observation& observed) {
   using enum Weakness;
-  if (observed.Restarts() > 0)
+  if (observed.Restarts() > 0 && !observed.hit_api_server)
     return {HasEvent(observed, "Unhealthy", "Liveness") ? kLivenessNeedsDependency : kExitsWithoutDependency};
   if (observed.IsLasting()) return CausesOfLastingFailure(check, observed);
   if (observed.BecameUnready()) return {kReadinessNeedsDependency};

@@ -99,6 +99,7 @@ bool HitsDependencies(Check check) {
   return std::ranges::any_of(SituationsOf(check), [](const Situation& each) { return each.dependency != kServing; });
 }
 
+bool BreaksConnections(Check check) { return check == kDependencyDown || check == kDependencyFailover; }
 bool ReplacesDependencies(Check check) { return check == kDependencyLoss || check == kPodAndDependencyLoss; }
 bool NeedsRealWork(Check check) { return HitsDependencies(check) || check == kDnsOutage; }
 bool ReplacesPods(Check check) { return std::ranges::count(SituationsOf(check), Situation{kMoved}) > 0; }

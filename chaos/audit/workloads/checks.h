@@ -66,6 +66,8 @@ Result<std::set<Check>> ParseChecks(const std::vector<std::string>& names);
 
 bool HitsWholeNode(Check check);
 bool HitsDependencies(Check check);
+// Whether the fault only ends or silences connections, as it happens to the watches of the API server.
+bool BreaksConnections(Check check);
 bool ReplacesDependencies(Check check);
 // Whether the fault shows only in requests that use the workload's dependencies.
 bool NeedsRealWork(Check check);

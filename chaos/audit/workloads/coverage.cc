@@ -39,7 +39,9 @@ std::vector<CoveredSituation> CoverageOf(const Subject& subject, const std::vect
   std::vector<CoveredSituation> coverage;
   for (const std::string& name : names) {
     for (const Situation& situation : AllSituations()) {
-      if (name.empty() == (situation.dependency == State::kServing))
+      const bool is_of_connections =
+          situation == Situation{State::kServing, State::kGone} || situation.dependency == State::kVanished;
+      if (name.empty() == (situation.dependency == State::kServing) && (name != kApiServerName || is_of_connections))
         coverage.push_back({situation, name, ChecksOf(situation, name, results)});
     }
   }

@@ -217,14 +217,17 @@ Dependencies DependenciesAmong(const std::vector<std::string>& servers, const Ta
     const bool is_own = ns == target.ns && ServiceSelects(service, target.pod_template());
     for (const Value& address : service["spec"]["clusterIPs"].items()) {
       names[address.str()] = name;
-      if (is_own || name == "default/kubernetes") spared.insert(address.str());
+      if (is_own) spared.insert(address.str());
     }
   }
   Dependencies found;
   for (const std::string& server : servers) {
     const std::string address = transport::HostOfAddress(server);
     if (spared.contains(address)) continue;
-    const std::string name = names.contains(address) ? names[address] : server;
+    // A namespace's admin cannot read the API server's Service, which has the first address of its range.
+    const std::string name = names.contains(address)      ? names[address]
+                             : server.ends_with(".1:443") ? kApiServerName
+                                                          : server;
     // The sidecars of a mesh call its control plane. Istio's ports for that are 15010 and 15012.
     const bool is_platform = server.ends_with(":53") || server.ends_with(":15010") || server.ends_with(":15012") ||
                              name.starts_with("linkerd/");

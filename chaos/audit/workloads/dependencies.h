@@ -10,6 +10,8 @@
 
 namespace kp::chaos::audit {
 
+inline constexpr char kApiServerName[] = "default/kubernetes";
+
 struct Dependency {
   enum class Origin : unsigned char {
     kNamed,     // by the user
@@ -23,6 +25,9 @@ struct Dependency {
   api::Value service = {};               // null if it has none
   std::vector<api::Value> pods = {};     // of the Service
   bool is_called_at_pods = false;        // the addresses of its pods are among its own
+
+  // A controller exits by design when it loses its Lease, so only the recovery of its watches can be judged.
+  bool is_api_server() const { return origin == Origin::kObserved && name == kApiServerName; }
 };
 
 // The dependencies that `named` lists, or without any, the other Services of the namespace.
@@ -42,7 +47,7 @@ Result<std::vector<Dependency>> WithServers(fixtures::Cluster& cluster, const Ta
 // Names such as "data/postgres" or "203.0.113.7:443", by address.
 using Dependencies = std::map<std::string, std::string>;
 
-// Leaves out the servers whose loss would be another fault: DNS, the API server, a mesh's control plane, the pods'
+// Leaves out the servers whose loss would be another fault: DNS, a mesh's control plane, the pods'
 // nodes and the pods themselves.
 Dependencies DependenciesAmong(const std::vector<std::string>& servers, const Target& target,
                                const std::vector<api::Value>& services);

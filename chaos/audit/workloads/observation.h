@@ -49,6 +49,7 @@ struct Observation {
   std::vector<api::Value> events;  // about the pods that were hit, since the round began
   std::optional<Weakness> kill;    // the reason why a container was killed at the end of its grace period
   bool is_worker = false;          // the traffic does not call a Service of the workload
+  bool hit_api_server = false;     // see Dependency::is_api_server
   bool is_in_mesh = false;         // the traffic pod has a proxy
   Reach reach = Reach::kShown;
   std::string unsurveyed;      // why the pods' connections are not among the dependencies

@@ -233,6 +233,11 @@ Result<AuditPlan> PlanAudit(fixtures::Cluster& cluster, const Target& target, co
   if (!chosen.ok()) return chosen.status();
   const auto subject = FetchSubject(cluster, target, options);
   if (!subject.ok()) return subject.status();
+  if (target.kind == "Pod") {
+    PlannedCheck loss{Check::kPodLoss};
+    loss.experiment.about = "fails without a fault, because nothing would replace the pod";
+    return AuditPlan{*subject, options, WeaknessesOf(*subject), {loss}};
+  }
   if (!IsRolloutComplete(target.object, target.kind)) {
     return Status(Code::kUnavailable,
                   target.ToString() + " has pods that are unavailable or outdated; see `kubectl rollout status`");

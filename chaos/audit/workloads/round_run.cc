@@ -66,6 +66,7 @@ class RoundRun {
                          .baseline = pod_.baseline(),
                          .pods_before = target_.pods,
                          .is_worker = plan_.subject.port.is_null(),
+                         .hit_api_server = round_.dependency.is_api_server(),
                          .is_in_mesh = pod_.is_in_mesh(),
                          .duration = round_.duration};
     observed.had_spare_dependency = HasSpare(round_);

@@ -62,6 +62,7 @@ std::vector<Round> RoundsOfDependencies(Check check, const Subject& subject) {
   std::vector<Round> rounds;
   std::vector<Dependency> possible;
   for (const Dependency& dependency : subject.dependencies) {
+    if (dependency.is_api_server() && !BreaksConnections(check)) continue;
     if (dependency.origin == Dependency::Origin::kPossible) {
       possible.push_back(dependency);
     } else if (!ReplacesDependencies(check)) {
@@ -75,7 +76,8 @@ std::vector<Round> RoundsOfDependencies(Check check, const Subject& subject) {
   }
   // Probes and starting containers can call a Service that no request needs.
   const bool shows_hidden_use = check == kDependencyOutage || check == kStartWithoutDependency;
-  if (!possible.empty() && !ReplacesDependencies(check) && (rounds.empty() || shows_hidden_use))
+  const bool has_own = std::ranges::any_of(rounds, [](const Round& each) { return !each.dependency.is_api_server(); });
+  if (!possible.empty() && !ReplacesDependencies(check) && (!has_own || shows_hidden_use))
     rounds.push_back({check, Together(possible)});
   return rounds;
 }

@@ -84,6 +84,36 @@ TEST(Rounds, TakeEachDependencyByItself) {
   EXPECT_THAT(RoundNames(kStartWithoutDependency, subject), ElementsAre("db", "cache", "a, b"));
 }
 
+TEST(Rounds, OnlyBreakTheConnectionsToTheApiServer) {
+  Subject subject = Sound();
+  subject.dependencies = {{kApiServerName, Origin::kObserved}};
+  for (const Check check : ChecksInRunOrder()) {
+    if (HitsDependencies(check)) {
+      EXPECT_EQ(RoundsOf(check, subject).size(), check == kDependencyDown || check == kDependencyFailover ? 1 : 0);
+    }
+  }
+  EXPECT_THAT(CoverageText(CoverageOf(subject, {})), HasSubstr("default/kubernetes gone, vanished"));
+}
+
+TEST(Judge, AControllerMayExitWithoutTheApiServerButMustRecover) {
+  Observation observed = Observed(80, Pod(1));
+  observed.hit_api_server = true;
+  EXPECT_EQ(Judge(kDependencyDown, observed, {}, {}).outcome, Outcome::kPass);
+  EXPECT_THAT(Judge(kDependencyDown, Lasting(observed), {}, {}).causes, ElementsAre(kNoReconnect));
+}
+
+TEST(Risks, IncludeWhatANewContainerNeeds) {
+  EXPECT_THAT(WeaknessesOf(WithPodSpec("containers: [{imagePullPolicy: Always}]")), Contains(kAlwaysPulls));
+  Subject subject = WithPodSpec(R"(
+containers: [{volumeMounts: [{name: data, mountPath: /db}]}]
+volumes: [{name: data, persistentVolumeClaim: {claimName: a}}]
+)");
+  subject.target.object = subject.target.object.With({"spec", "replicas"}, 1);
+  EXPECT_THAT(WeaknessesOf(subject), Contains(kRolloutSharesVolume));
+  subject.target.object = subject.target.object.With({"spec", "strategy", "type"}, "Recreate");
+  EXPECT_THAT(WeaknessesOf(subject), testing::Not(Contains(kRolloutSharesVolume)));
+}
+
 TEST(Rounds, ReplaceNoPodOfAClientOfAnotherTeamOrWithoutAController) {
   Subject subject = Sound();
   subject.dependencies = {InCluster("db", Origin::kObserved), InCluster("client", Origin::kPossible),

@@ -153,6 +153,14 @@ Result<std::vector<Subject>> FetchSubjects(fixtures::Cluster& cluster, const std
                           .zones = zones});
     }
   }
+  // A pod that is never restarted is meant to end.
+  for (const Value& pod : around->pods) {
+    const api::PodView view(pod);
+    if (!view.ControllerOf() && !view.HasEnded() && pod["spec"]["restartPolicy"].AsString() == "Always") {
+      const std::vector<Value> services = ServicesOf(Target::OfPod(pod), around->services);
+      subjects.push_back({Target::OfPod(pod), services.empty() ? Value() : services.front()["spec"]["ports"][0]});
+    }
+  }
   return subjects;
 }
 

@@ -12,6 +12,22 @@ namespace kp::chaos::audit {
 using api::Obj;
 using api::Value;
 
+namespace {
+
+Result<Target> FetchPod(fixtures::Cluster& cluster, const Target& target) {
+  const auto pod = FetchObject(cluster, {client::kPods, target.ns, target.name, ""});
+  if (pod.status().code() == Code::kNotFound)
+    return Status(Code::kNotFound, "there is no " + target.ToString() + " in the namespace " + target.ns);
+  if (!pod.ok()) return pod.status();
+  const auto owner = api::PodView(*pod).ControllerOf();
+  if (!owner) return Target::OfPod(*pod);
+  return Status(Code::kInvalidArgument, "expected deployment/NAME, statefulset/NAME or daemonset/NAME; " +
+                                            target.ToString() + " belongs to the " + std::string(owner->kind) + " " +
+                                            std::string(owner->name));
+}
+
+}  // namespace
+
 Result<Target> Target::Parse(const std::string& text, const std::string& ns) {
   if (!api::CheckDns1123Label(ns).empty())
     return Status(Code::kInvalidArgument, Quote(ns) + " is not a valid namespace");
@@ -26,6 +42,22 @@ Result<Target> Target::Parse(const std::string& text, const std::string& ns) {
   }
   return Status(Code::kInvalidArgument,
                 "expected deployment/NAME, statefulset/NAME or daemonset/NAME, got " + Quote(text));
+}
+
+Result<Target> Target::ParseWithPods(const std::string& text, const std::string& ns) {
+  std::string_view name = text;
+  if (!ConsumePrefix(name, "pod/") && !ConsumePrefix(name, "pods/") && !ConsumePrefix(name, "po/"))
+    return Parse(text, ns);
+  auto target = Parse("deployment/" + std::string(name), ns);
+  if (target.ok()) target->kind = "Pod";
+  return target;
+}
+
+Target Target::OfPod(const Value& pod) {
+  const Value& metadata = pod["metadata"];
+  const Value spec =
+      Obj({{"replicas", 1}, {"selector", Obj({{"matchLabels", metadata["labels"]}})}, {"template", pod}});
+  return {"Pod", metadata["name"].str(), metadata["namespace"].str(), Obj({{"spec", spec}}), {pod}};
 }
 
 std::string Target::ToString() const { return Lower(kind) + "/" + name; }
@@ -89,6 +121,7 @@ int64_t RestartsOf(const Value& pod) {
 }
 
 Result<Target> FetchTarget(fixtures::Cluster& cluster, Target target) {
+  if (target.kind == "Pod") return FetchPod(cluster, target);
   const auto object = FetchObject(cluster, {{"apps", "v1", Lower(target.kind) + "s"}, target.ns, target.name, ""});
   if (object.status().code() == Code::kNotFound) {
     return Status(Code::kNotFound, "there is no " + target.ToString() + " in the namespace " + target.ns);

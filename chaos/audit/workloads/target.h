@@ -11,7 +11,7 @@ namespace kp::chaos::audit {
 inline constexpr char kAvailabilityProbe[] = "all pods are available";
 
 struct Target {
-  std::string kind;  // "Deployment"
+  std::string kind;  // "Deployment", or "Pod" for one without a controller
   std::string name;
   std::string ns;
   api::Value object;
@@ -19,6 +19,11 @@ struct Target {
 
   // Parses "deployment/web", also with kubectl's other spellings. The result has no object and no pods.
   static Result<Target> Parse(const std::string& text, const std::string& ns);
+
+  // Also accepts "pod/web".
+  static Result<Target> ParseWithPods(const std::string& text, const std::string& ns);
+  // Presents a pod without a controller as a workload with one replica.
+  static Target OfPod(const api::Value& pod);
 
   std::string ToString() const;  // "deployment/web"
   std::string selector() const;

@@ -23,6 +23,7 @@ namespace {
 constexpr Duration kSteadyTime = 3s;
 // An application may exit once or twice while it waits for something.
 constexpr int64_t kMostRestarts = 2;
+constexpr char kHasNoController[] = "the pod has no controller";
 constexpr char kUntried[] =
     "the API server accepts a new pod, and no ConfigMap or Secret is known to be missing, but none was started";
 
@@ -117,6 +118,7 @@ PodTrial RunTrialPod(fixtures::Cluster& cluster, const cli::Ground& ground, cons
 std::string WhyNoAdditionalPod(const Target& target) {
   const Value& strategy = target.object["spec"]["strategy"];
   const Value& surge = strategy["rollingUpdate"]["maxSurge"];
+  if (target.kind == "Pod") return kHasNoController;
   if (target.kind == "StatefulSet") return "each pod of a StatefulSet has an identity";
   if (target.kind == "DaemonSet") return "a DaemonSet has one pod on each node";
   if (strategy["type"].AsString() == "Recreate") return "the strategy Recreate forbids an additional pod";
@@ -161,6 +163,7 @@ std::string DescribeTrialPod(const Target& target, const AuditOptions& options) 
 
 PodTrial TryNewPod(fixtures::Cluster& cluster, const cli::Ground& ground, const Target& target,
                    const AuditOptions& options, const std::function<void()>& meanwhile) {
+  if (target.kind == "Pod") return {.shown = Status(Code::kFailedPrecondition, kHasNoController), .is_broken = true};
   if (options.skips_trial_pod) return {DescribeTrialPod(target, options)};
   const std::string id = cluster.env().random().NameSuffix(8);
   const Value pod = TrialPodManifest(target, "kubeproof-trial-" + id);

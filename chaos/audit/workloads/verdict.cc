@@ -48,6 +48,7 @@ bool IsQuery(const Observation& observed) { return observed.request && observed.
 // no reason to call its dependencies, so its silence then means nothing.
 std::string WhyNotApplicable(Check check, const Observation& observed, const TrafficSpec& traffic) {
   const bool is_idle = observed.run.is_idle && observed.measured.failed == 0;
+  if (is_idle && observed.hit_api_server) return "the pods sent nothing to it";
   if (!is_idle || !NeedsRealWork(check) || traffic.protocol == Protocol::kTcp) return "";
   if (check == Check::kDnsOutage) return "the pods sent no DNS query, though a longer --duration may outlast a cache";
   if (check == Check::kDependencyFailover) return "the pod used no connection to it that was open before";
@@ -219,7 +220,10 @@ void JudgeTraffic(Check check, const Observation& observed, const std::set<Weakn
     case kDependencyLoss:
       if (observed.had_spare_dependency) return JudgeImpairment(observed, options, claim);
       [[fallthrough]];
-    case kDependencyDown: return JudgeAbsentDependency(observed, options, claim);
+    case kDependencyDown:
+      if (!observed.hit_api_server) return JudgeAbsentDependency(observed, options, claim);
+      if (observed.IsHurt()) claim.Limit("only the recovery is judged");
+      return;
     case kDnsOutage:
       claim.Limit("a DNS cache that lasts longer than " + FormatDuration(observed.duration) + " would hide an outage");
       return JudgeImpairment(observed, options, claim);
@@ -286,13 +290,16 @@ Claim ClaimOfCheck(Check check, const Observation& observed, const std::set<Weak
   if (!observed.lost_dependency.empty()) return claim.Doubt(observed.lost_dependency);
   if (observed.was_cut_short) claim.Doubt("the fault was aborted, because " + observed.aborted);
   if (check == Check::kPeakTraffic && IsHealthCheck(observed)) claim.Limit("the peak consisted of health checks");
-  if (NeedsRealWork(check) && IsHealthCheck(observed)) {
+  if (observed.hit_api_server && !observed.IsHurt())
+    claim.Limit("a watch of the API server that has ended shows only if requests depend on new events");
+  const bool needs_real_work = NeedsRealWork(check) && !observed.hit_api_server;
+  if (needs_real_work && IsHealthCheck(observed)) {
     claim.Doubt(
         "a health check may not use the dependencies; name a real request with --path or --method, or leave this check "
         "out with --only");
   }
   JudgeMeasurement(measured, options.traffic, claim,
-                   NeedsRealWork(check) || observed.is_in_mesh ? TrafficShows::kApplication : TrafficShows::kEndpoints);
+                   needs_real_work || observed.is_in_mesh ? TrafficShows::kApplication : TrafficShows::kEndpoints);
   if (observed.reach != Reach::kShown) {
     const std::string unshown = "only agents can show that the " + options.traffic.unit() + " depend on these pods";
     observed.reach == Reach::kLikely ? claim.Limit(unshown) : claim.Doubt(unshown);

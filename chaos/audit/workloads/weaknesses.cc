@@ -31,6 +31,14 @@ bool RolloutStopsAllPods(const Target& target) {
          unavailable.AsInt(target.kind == "StatefulSet" ? 1 : 0) >= target.replicas();
 }
 
+bool AlwaysPulls(const Value& container) { return container["imagePullPolicy"].AsString() == "Always"; }
+
+// Several replicas share their volume anyway.
+bool RolloutSharesVolume(const Target& target) {
+  return target.kind == "Deployment" && target.replicas() == 1 && !RolloutStopsAllPods(target) &&
+         HasPersistentVolume(target.pod_template());
+}
+
 // The probes and hooks of a sidecar say nothing about the container that has the Service's port.
 void AddWeaknessesOfServing(const Subject& subject, std::set<Weakness>& found) {
   using enum Weakness;
@@ -123,7 +131,10 @@ bool KeepsDataInPods(const Target& target) {
 std::set<Weakness> WeaknessesOf(const Subject& subject) {
   using enum Weakness;
   const Target& target = subject.target;
+  if (target.kind == "Pod") return {kNoController};
   std::set<Weakness> found;
+  if (std::ranges::any_of(target.pod_template()["spec"]["containers"].items(), AlwaysPulls)) found.insert(kAlwaysPulls);
+  if (RolloutSharesVolume(target)) found.insert(kRolloutSharesVolume);
   if (!subject.port.is_null()) AddWeaknessesOfServing(subject, found);
   if (target.replicas() == 1) found.insert(kOneReplica);
   if (target.replicas() > 1) AddWeaknessesOfPlacement(subject, found);

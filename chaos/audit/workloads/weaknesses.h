@@ -19,6 +19,9 @@ enum class Weakness : unsigned char {
   kOneZone,
   kRolloutStopsAllPods,
   kDataInPods,
+  kNoController,
+  kAlwaysPulls,
+  kRolloutSharesVolume,
   // These are common in sound workloads, so they are not risks, but they can explain a failure.
   kContainerWithoutPreStop,
   kShallowReadinessProbe,

@@ -75,6 +75,10 @@ SOUND = {
     "required-sound": Trial(
         [*web(server(f"{CALLS_BACKEND} --pooled --patience=400ms")), *BACKEND, client()],
         passes("slow-dependency", of_pods=()), "--checks=dependency-down,slow-dependency"),
+    "api-client-sound": Trial(
+        [*web(server("--dependency=https://kubernetes.default.svc/livez --pooled --fallback")), client()],
+        passes("dependency-down", "dependency-failover", of_pods=()),
+        "--checks=dependency-down,dependency-outage,dependency-failover"),
     "headless": Trial([*web(server(), cluster_ip="None"), client()], passes()),
     "root-404": Trial([*web(server("--root=missing")), client(f"http://web:{PORT}/orders")], passes()),
     "root-401": Trial([*web(server("--root=token", env=[TOKEN])), TOKEN_SECRET, client(env=[TOKEN])], passes(),
