@@ -111,6 +111,12 @@ class Generator(unittest.TestCase):
             [batch] = self.send(requests=[{"expect": base64.b64encode(text).decode()}])
             self.assertEqual((batch["failed"], batch["rejected"], batch["bytes"]), (failed, failed, 10 - 2 * failed))
 
+    def test_numbers_its_requests(self):
+        self.serve()
+        self.send(requests=[{"method": "POST", "path": "/{n}", "body": base64.b64encode(b"/{n}").decode()}])
+        seen = [(path, body.decode()) for _, path, _, body, _ in self.seen[:5]]
+        self.assertEqual(len({int(path[1:]) for path, body in seen if path == body}), 5)
+
     def test_keeps_its_rate_while_no_request_returns(self):
         self.serve()
         [batch] = self.send("--path=/hang", "--rate=10", connections="persistent")

@@ -87,7 +87,7 @@ class Workloads(ChaosCase):
     def test_an_audit_changes_nothing_without_permission(self) -> None:
         self.deploy("cart", replicas=1)
         audit = ["audit", "deployment/cart", "--image=kubeproof:1"]
-        self.assertIn("no Service selects all pods", self.expect(2, *audit))
+        self.assertIn("no Service selects pods", self.expect(2, *audit))
         self.expose("headless", "cart", clusterIP="None")
         self.assertIn("per second to headless.shop.svc:80", self.expect(2, *audit))
         self.expose("cart", "cart", sessionAffinity="ClientIP")

@@ -78,8 +78,8 @@ Value SleepPatch(const Target& target, bool replaces_commands) {
 // Returns the handler of a probe that sends what the traffic has sent, or null if the kubelet cannot do that.
 Value HandlerLike(const std::optional<TrafficRequest>& request, const Subject& subject) {
   const TrafficSpec& spec = subject.route.spec;
-  const bool is_special = !spec.headers.empty() || !spec.header_secret.empty() || !spec.header_variables.empty() ||
-                          !spec.tls_secret.empty() || !spec.ingress.empty();
+  const bool is_special = spec.IsNumbered() || !spec.headers.empty() || !spec.header_secret.empty() ||
+                          !spec.header_variables.empty() || !spec.tls_secret.empty() || !spec.ingress.empty();
   if (!request || is_special) return {};
   const Value& port = subject.port["targetPort"];
   if (request->protocol == Protocol::kGrpc && !request->tls && request->path == kGrpcHealthCheck && port.is_int())
@@ -200,6 +200,10 @@ Advice AdviceOnNewPods(Weakness weakness) {
     case kNoController:
       return {"no-controller",
               "Nothing replaces this pod after an eviction or the loss of its node. Use a Deployment."};
+    case kOnePodHasRole:
+      return {"slow-failover",
+              "The Service selects one pod, and had none for a while. Hand over the role before that pod stops, or "
+              "allow the time of a failover with --tolerate."};
     case kAlwaysPulls:
       return {"restart-needs-registry",
               "With imagePullPolicy: Always, no container can restart while the registry is away. Use IfNotPresent "

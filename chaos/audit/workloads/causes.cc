@@ -108,6 +108,11 @@ std::vector<Weakness> CausesFromTiming(const Observation& observed) {
   return stopping > started ? std::vector{kStopsTooEarly} : std::vector<Weakness>();
 }
 
+std::vector<Weakness> CausesOfFailover(const Observation& observed, const std::set<Weakness>& weaknesses) {
+  return observed.measured.full_outage >= 1s ? Present({Weakness::kOnePodHasRole}, weaknesses)
+                                             : std::vector<Weakness>();
+}
+
 // The causes that lose a few requests for each pod that starts or stops.
 std::vector<Weakness> CausesOfTurnover(const Observation& observed, const std::set<Weakness>& weaknesses) {
   using enum Weakness;
@@ -145,7 +150,7 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
   using enum Weakness;
   for (const reports::Finding& finding : observed.run.findings) {
     if (finding.rule == kRolloutHasNoRoomRule) return {kRolloutHasNoRoom};
-    if (finding.rule == kRolloutIsBlockedRule) return {};
+    if (finding.rule == kRolloutIsBlockedRule) return Present({kRolloutSharesVolume}, weaknesses);
   }
   if (std::vector<Weakness> exhausted = ExhaustedResources(observed); !exhausted.empty()) return exhausted;
   if (check == Check::kContainerCrash && (!observed.run.recovery || observed.IsLasting()))
@@ -162,6 +167,8 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
       std::ranges::any_of(observed.pods_before, [](const Value& pod) { return !VolumesWithData(pod, {}).empty(); }) ||
       weaknesses.contains(kDataInPods);
   const bool reads_data = !observed.request || !observed.request->is_query;
+  if (check == Check::kRollout && weaknesses.contains(kRolloutSharesVolume) && observed.IsLasting())
+    return {kRolloutSharesVolume};
   if (ReplacesPods(check) && had_data && reads_data && observed.run.recovery && !observed.traffic.ok())
     return {kDataInPods};
   // A drain also takes the dependencies of the pods that stay.
@@ -183,6 +190,7 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
     case Check::kPeakTraffic:
     case Check::kDependencyFailover: return {};
     case Check::kContainerCrash:
+      if (causes.empty()) causes = CausesOfFailover(observed, weaknesses);
       return causes.empty() ? Present({kNoReadinessProbe, kShallowReadinessProbe}, weaknesses) : causes;
     case Check::kNodeLoss: return Present({kOneReplica, kOneNode}, weaknesses);
     case Check::kZoneLoss: return Present({kOneReplica, kOneZone}, weaknesses);
@@ -194,6 +202,7 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
     case Check::kEviction: causes = Present({kOneReplica, kNoDisruptionBudget, kLooseBudget}, weaknesses); break;
     case Check::kRollout: causes = Present({kRolloutStopsAllPods}, weaknesses); break;
   }
+  if (causes.empty()) causes = CausesOfFailover(observed, weaknesses);
   return causes.empty() ? CausesOfTurnover(observed, weaknesses) : causes;
 }
 
@@ -224,7 +233,10 @@ std::string WhyOverloadMayExplain(const CheckResult& failed, const TrafficSpec& 
   const bool only_some_hang = measured.timed_out && !ReplacesPods(failed.check) && observed.Restarts() == 0 &&
                               10 * measured.failed >= measured.requests &&
                               measured.latencies.Percentile(90) < traffic.timeout / 3;
-  if (observed.load < kOverload || keeps_rejecting || stays_down || only_some_hang ||
+  // Overload only lengthens the race that a missing setting allows.
+  const bool lacks_setting = !measured.timed_out && (std::ranges::count(failed.causes, kNoPreStop) > 0 ||
+                                                     std::ranges::count(failed.causes, kNoReadinessProbe) > 0);
+  if (observed.load < kOverload || lacks_setting || keeps_rejecting || stays_down || only_some_hang ||
       std::ranges::find_first_of(failed.causes, kIndependent) != failed.causes.end())
     return "";
   return "a node was overloaded, with a load average of " + std::to_string(std::lround(observed.load)) +

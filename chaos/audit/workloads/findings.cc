@@ -69,10 +69,10 @@ reports::Findings FindingsOf(const CheckResult& result, const Subject& subject) 
   // A user who accepts the loss of some requests has not accepted a lasting outage.
   const auto is_lasting = [](Weakness cause) {
     using enum Weakness;
-    return std::ranges::count(
-               std::array{kNoRecoveryFromCrash, kDataInPods, kNoRetryAtStart, kNoReconnect, kStaleAddress,
-                          kDependencyLostState, kDependencyLostSetup, kNewPodDiffers, kNoRecoveryFromLoad, kNoTimeout},
-               cause) > 0;
+    return std::ranges::count(std::array{kNoRecoveryFromCrash, kDataInPods, kNoRetryAtStart, kNoReconnect,
+                                         kStaleAddress, kDependencyLostState, kDependencyLostSetup, kNewPodDiffers,
+                                         kNoRecoveryFromLoad, kNoTimeout, kRolloutSharesVolume},
+                              cause) > 0;
   };
   seen.rule = "no-recovery";
   seen.evidence.clear();

@@ -60,7 +60,7 @@ Result<std::vector<std::string>> WorkersOfBusiestZone(const Subject& subject) {
 // An abort cannot bring back pods that are gone, so what the settings already show is not tried.
 bool MustExceedThreshold(Check check, const AuditPlan& plan) {
   const double threshold = plan.options.abort_below.value_or(0);
-  const auto replicas = static_cast<double>(plan.subject.target.replicas());
+  const auto replicas = static_cast<double>(plan.subject.target.serving_replicas());
   if (threshold == 0) return false;
   if (check == Check::kRollout) return plan.weaknesses.contains(Weakness::kRolloutStopsAllPods);
   if (check == Check::kEviction && plan.weaknesses.contains(Weakness::kNoDisruptionBudget)) return true;

@@ -60,7 +60,10 @@ void AddEvents(const Value& pod, std::vector<Value> events, std::vector<std::str
   std::erase_if(events, [&](const Value& event) {
     return event["involvedObject"]["uid"] != pod["metadata"]["uid"] || event["type"].AsString() != "Warning";
   });
-  std::ranges::stable_sort(events, {}, [](const Value& event) { return event["lastTimestamp"].str(); });
+  // The other probes fail while the container restarts, which would bury the reason for that.
+  std::ranges::stable_sort(events, {}, [](const Value& event) {
+    return std::pair(event["message"].AsString().starts_with("Liveness"), event["lastTimestamp"].str());
+  });
   for (const Value& event : std::span(events).last(std::min(events.size(), kMostEvents)))
     lines.push_back("  Event " + event["reason"].str() + ": " + reports::PrintableProse(event["message"].str()));
 }

@@ -85,8 +85,9 @@ std::vector<Round> RoundsOfDependencies(Check check, const Subject& subject) {
 // Each restart lengthens the kubelet's back-off, and an autoscaler removes the youngest pods.
 std::vector<std::string> PodsByPreference(const Target& target) {
   std::vector<Value> pods = target.pods;
-  std::ranges::stable_sort(pods, {}, [](const Value& pod) {
-    return std::tuple(!api::PodView(pod).IsReady(), RestartsOf(pod), pod["metadata"]["creationTimestamp"].str());
+  std::ranges::stable_sort(pods, {}, [&](const Value& pod) {
+    return std::tuple(!api::PodView(pod).IsReady(), !target.HasRole(pod), RestartsOf(pod),
+                      pod["metadata"]["creationTimestamp"].str());
   });
   std::vector<std::string> names(pods.size());
   std::ranges::transform(pods, names.begin(), [](const Value& pod) { return NameOf(pod); });
@@ -156,6 +157,13 @@ Value StartWithoutDependency(const Round& round, const Target& target) {
   return faults.Append(OnStage(round, 0, target, Obj({{"fault", "kill"}})).With("for", "1s").With("at", "1s"));
 }
 
+// A pod that gets no traffic would not be missed.
+Value LossOfOnePod(const Round& round, const Target& target) {
+  const Value pods = Obj({{"selector", target.selector()}});
+  return Obj({{"fault", "delete-pods"},
+              {"objects", target.role.is_null() ? pods : pods.With("names", NamesOf(round.stages.at(0)))}});
+}
+
 Value PodsOfDependency(const Dependency& dependency) {
   return Obj({{"namespace", dependency.service["metadata"]["namespace"]},
               {"selector", api::Selector::FromLabels(dependency.service["spec"]["selector"]).ToString()}});
@@ -168,7 +176,6 @@ std::pair<std::string, Value> FaultsOfDependency(const Round& round, const Targe
   const std::string latency = FormatDuration(options.latency);
   const Value loss = Obj({{"fault", "delete-pods"},
                           {"objects", PodsOfDependency(round.dependency).With("names", Arr({round.dependency_pod}))}});
-  const Value own = Obj({{"fault", "delete-pods"}, {"objects", Obj({{"selector", target.selector()}})}});
   switch (round.check) {
     case kSlowDependency:
       return {"delays the packets to each dependency by " + latency + during,
@@ -187,7 +194,7 @@ std::pair<std::string, Value> FaultsOfDependency(const Round& round, const Targe
       return {"kills the containers of one pod while a dependency refuses its connections",
               StartWithoutDependency(round, target)};
     case kDependencyLoss: return {"deletes the pods of each dependency, one after another", Arr({loss})};
-    default: return {"deletes one pod together with a pod of a dependency", Arr({loss, own})};
+    default: return {"deletes one pod together with a pod of a dependency", Arr({loss, LossOfOnePod(round, target)})};
   }
 }
 
@@ -225,7 +232,7 @@ std::pair<std::string, Value> FaultsOfPods(const Round& round, const Target& tar
       return {"raises the traffic to " + std::to_string(options.peak_rate) + " " + options.traffic.unit() +
                   " per second" + during,
               Value()};
-    case kPodLoss: return {"deletes one pod", Arr({pod.With("fault", "delete-pods")})};
+    case kPodLoss: return {"deletes one pod", Arr({LossOfOnePod(round, target)})};
     case kEviction:
       return {"evicts all pods that disruption budgets allow, as drains of several nodes do",
               Arr({pod.With("count", "all").With("fault", "evict-pods")})};

@@ -114,6 +114,17 @@ volumes: [{name: data, persistentVolumeClaim: {claimName: a}}]
   EXPECT_THAT(WeaknessesOf(subject), testing::Not(Contains(kRolloutSharesVolume)));
 }
 
+TEST(Rounds, HitThePodThatHasTheRole) {
+  Subject subject = Sound();
+  subject.target.pods = {Yaml("metadata: {name: a}"), Yaml("metadata: {name: b, labels: {role: primary}}")};
+  subject.target.role = Yaml("spec: {selector: {role: primary}}");
+  const api::Value spec = ExperimentSpecOf(Aimed({kPodLoss}, subject.target, {}), subject, {});
+  EXPECT_EQ(spec["faults"][0]["objects"]["names"], Yaml("[b]"));
+  Observation observed = Observed(80, Yaml("{}"));
+  observed.measured.full_outage = 2s;
+  EXPECT_THAT(Judge(kPodLoss, observed, WeaknessesOf(subject), {}).causes, ElementsAre(kOnePodHasRole));
+}
+
 TEST(Rounds, ReplaceNoPodOfAClientOfAnotherTeamOrWithoutAController) {
   Subject subject = Sound();
   subject.dependencies = {InCluster("db", Origin::kObserved), InCluster("client", Origin::kPossible),
@@ -284,6 +295,8 @@ TEST(Judge, AnExhaustedResourceIsTheCauseWhicheverCheckRan) {
 TEST(Judge, ALastingFailureIsNotBlamedOnARaceOrOnTheOrderOfStarts) {
   EXPECT_THAT(Judge(kPodLoss, Lasting(Observed(80, Yaml("{}"))), {kNoPreStop}, {}).causes, ElementsAre(kNewPodDiffers));
   EXPECT_THAT(Judge(kContainerCrash, Lasting(Observed(80, Pod(1))), {}, {}).causes, ElementsAre(kNoRecoveryFromCrash));
+  EXPECT_THAT(Judge(kRollout, Lasting(Observed(80, Yaml("{}"))), {kRolloutSharesVolume}, {}).causes,
+              ElementsAre(kRolloutSharesVolume));
   const std::vector<Check> order = ChecksInRunOrder();
   EXPECT_LT(std::ranges::find(order, kContainerCrash), std::ranges::find(order, kStartWithoutDependency));
 }

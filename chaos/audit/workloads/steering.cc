@@ -23,7 +23,7 @@ constexpr Duration kStartMargin = 15s;
 }  // namespace
 
 double AbortThreshold(const Target& target, const AuditOptions& options) {
-  return options.abort_below.value_or(target.replicas() > 1 && options.query.empty() ? kDefaultThreshold : 0);
+  return options.abort_below.value_or(target.serving_replicas() > 1 && options.query.empty() ? kDefaultThreshold : 0);
 }
 
 Duration AbortWindow(const AuditOptions& options) {

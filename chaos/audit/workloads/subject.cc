@@ -16,11 +16,20 @@ namespace {
 
 Status Unsuitable(const std::string& why) { return {Code::kFailedPrecondition, why}; }
 
+// An operator or the application itself may label the pods by their roles.
+bool SelectsSome(const Value& service, const Target& target) {
+  return std::ranges::any_of(target.pods, [&](const Value& pod) { return ServiceSelects(service, pod); });
+}
+
 // A headless Service often exists only for the names of a StatefulSet's pods, so others are preferred.
 std::vector<Value> ServicesOf(const Target& target, const std::vector<Value>& services) {
   std::vector<Value> own;
   std::ranges::copy_if(services, std::back_inserter(own),
                        [&](const Value& service) { return ServiceSelects(service, target.pod_template()); });
+  if (own.empty()) {
+    std::ranges::copy_if(services, std::back_inserter(own),
+                         [&](const Value& service) { return SelectsSome(service, target); });
+  }
   if (!std::ranges::all_of(own, IsHeadless)) std::erase_if(own, IsHeadless);
   return own;
 }
@@ -28,18 +37,19 @@ std::vector<Value> ServicesOf(const Target& target, const std::vector<Value>& se
 Result<std::string> ChooseService(const std::vector<Value>& services, const Target& target,
                                   const TrafficSpec& traffic) {
   const auto is_named = [&](const Value& service) {
-    return service["metadata"]["name"].AsString() == traffic.service && ServiceSelects(service, target.pod_template());
+    return service["metadata"]["name"].AsString() == traffic.service &&
+           (ServiceSelects(service, target.pod_template()) || SelectsSome(service, target));
   };
   if (!traffic.service.empty()) {
     if (std::ranges::any_of(services, is_named)) return traffic.service;
-    return Unsuitable("no Service named " + traffic.service + " selects all pods of " + target.ToString());
+    return Unsuitable("no Service named " + traffic.service + " selects pods of " + target.ToString());
   }
   std::vector<std::string> names;
   for (const Value& service : ServicesOf(target, services)) names.push_back(service["metadata"]["name"].str());
   if (names.size() > 1) return Unsuitable("choose one of the Services " + Join(names, ", ") + " with --service");
   if (!names.empty()) return names.front();
   if (traffic.protocol == Protocol::kCommand) return std::string();
-  return Unsuitable("no Service selects all pods of " + target.ToString() +
+  return Unsuitable("no Service selects pods of " + target.ToString() +
                     "; to judge a worker, add `-- COMMAND`, which gives it a job and waits for the result, or --query");
 }
 
@@ -123,7 +133,10 @@ Result<Subject> FetchSubject(fixtures::Cluster& cluster, const Target& target, c
   const auto dependencies = FetchDependencies(cluster, target, options.dependencies);
   if (!dependencies.ok()) return dependencies.status();
   const bool calls_service = options.query.empty();
-  return Subject{.target = target,
+  Target with_role = target;
+  if (calls_service && !route->service.is_null() && !ServiceSelects(route->service, target.pod_template()))
+    with_role.role = route->service;
+  return Subject{.target = with_role,
                  .port = calls_service ? route->port : Value(),
                  .budgets = BudgetsOf(target, around->budgets),
                  .zones = FetchZones(cluster),

@@ -1,7 +1,10 @@
 #include "chaos/audit/workloads/target.h"
 
+#include <algorithm>
+
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/cluster/workload_status.h"
+#include "chaos/experiments/runner/traffic/route.h"
 #include "reference/api/names.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
@@ -65,6 +68,13 @@ std::string Target::selector() const { return PodSelectorOf(object, kind).ToStri
 
 int64_t Target::replicas() const {
   return (kind == "DaemonSet" ? object["status"]["desiredNumberScheduled"] : object["spec"]["replicas"]).AsInt();
+}
+
+bool Target::HasRole(const Value& pod) const { return role.is_null() || ServiceSelects(role, pod); }
+
+int64_t Target::serving_replicas() const {
+  if (role.is_null()) return replicas();
+  return std::max<int64_t>(1, std::ranges::count_if(pods, [this](const Value& pod) { return HasRole(pod); }));
 }
 
 bool Target::Owns(const Value& pod) const {

@@ -16,6 +16,7 @@ struct Target {
   std::string ns;
   api::Value object;
   std::vector<api::Value> pods;  // without those that are terminating or have ended
+  api::Value role = {};          // the Service of the traffic, if it selects only some pods, such as a primary
 
   // Parses "deployment/web", also with kubectl's other spellings. The result has no object and no pods.
   static Result<Target> Parse(const std::string& text, const std::string& ns);
@@ -28,6 +29,9 @@ struct Target {
   std::string ToString() const;  // "deployment/web"
   std::string selector() const;
   int64_t replicas() const;
+  bool HasRole(const api::Value& pod) const;
+  // The number of pods that get the traffic.
+  int64_t serving_replicas() const;
   bool Owns(const api::Value& pod) const;
   const api::Value& pod_template() const { return object["spec"]["template"]; }
   api::Value Reference() const;  // as the `object` of a probe or a fault

@@ -137,6 +137,7 @@ std::set<Weakness> WeaknessesOf(const Subject& subject) {
   if (RolloutSharesVolume(target)) found.insert(kRolloutSharesVolume);
   if (!subject.port.is_null()) AddWeaknessesOfServing(subject, found);
   if (target.replicas() == 1) found.insert(kOneReplica);
+  if (target.replicas() > 1 && target.serving_replicas() == 1) found.insert(kOnePodHasRole);
   if (target.replicas() > 1) AddWeaknessesOfPlacement(subject, found);
   if (RolloutStopsAllPods(target)) found.insert(kRolloutStopsAllPods);
   if (KeepsDataInPods(target)) found.insert(kDataInPods);

@@ -27,6 +27,7 @@ enum class Weakness : unsigned char {
   kShallowReadinessProbe,
   kProxyOutlivesApplication,
   kLooseBudget,
+  kOnePodHasRole,
   kNoLastingState,  // a StatefulSet has no persistent volume
   // These show only under a fault, and not in the manifest.
   kLivenessNeedsDependency,

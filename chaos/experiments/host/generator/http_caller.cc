@@ -24,9 +24,14 @@ constexpr std::string_view kServing = "\x08\x01";
 class HttpTrafficCall : public TrafficCall, private transport::ClientCallEvents {
  public:
   // `release` gets the client back if its connection is in a known state.
-  HttpTrafficCall(runtime::Env& env, const TrafficRequest& kind, const transport::HttpClientRequest& request,
-                  std::shared_ptr<ClientCore> client, std::function<void(std::shared_ptr<ClientCore>)> release)
-      : TrafficCall(env), kind_(kind), request_(request), client_(std::move(client)), release_(std::move(release)) {
+  HttpTrafficCall(runtime::Env& env, const TrafficRequest& kind,
+                  std::shared_ptr<const transport::HttpClientRequest> request, std::shared_ptr<ClientCore> client,
+                  std::function<void(std::shared_ptr<ClientCore>)> release)
+      : TrafficCall(env),
+        kind_(kind),
+        request_(std::move(request)),
+        client_(std::move(client)),
+        release_(std::move(release)) {
     Send();
   }
 
@@ -36,7 +41,7 @@ class HttpTrafficCall : public TrafficCall, private transport::ClientCallEvents 
   }
 
  private:
-  void Send() { id_ = client_->Start(request_, /*more=*/false, /*until_headers=*/false, this); }
+  void Send() { id_ = client_->Start(*request_, /*more=*/false, /*until_headers=*/false, this); }
 
   void OnHeaders(int status, wire::Headers headers) override {
     status_ = status;
@@ -53,7 +58,7 @@ class HttpTrafficCall : public TrafficCall, private transport::ClientCallEvents 
   void OnEnd(const Status& status, wire::Headers trailers, uint32_t) override {
     const bool is_lost = IsLostConnection(status.message());
     const bool may_have_been_idle = is_lost && status_ == 0 && env_.Now() - sent() < kIdleCloseWindow;
-    const bool is_safe = request_.method == "GET" || request_.method == "HEAD";
+    const bool is_safe = kind_.method == "GET" || kind_.method == "HEAD";
     if (may_have_been_idle && is_safe && !release_ && repeats_++ < kMostRepeats)
       return env_.Post(alive_.Wrap([this] { Send(); }));
     has_ended_ = true;
@@ -110,7 +115,7 @@ class HttpTrafficCall : public TrafficCall, private transport::ClientCallEvents 
   }
 
   const TrafficRequest& kind_;
-  const transport::HttpClientRequest& request_;
+  const std::shared_ptr<const transport::HttpClientRequest> request_;
   std::shared_ptr<ClientCore> client_;
   const std::function<void(std::shared_ptr<ClientCore>)> release_;
   uint64_t id_ = 0;
@@ -180,7 +185,7 @@ class HttpCaller : public TrafficCaller {
     if (number) {
       std::shared_ptr<ClientCore>& client = clients.persistent[*number];
       if (!client) client = *NewClient(address);
-      return std::make_unique<HttpTrafficCall>(env_, kind_, request_, client, nullptr);
+      return std::make_unique<HttpTrafficCall>(env_, kind_, Numbered(request_), client, nullptr);
     }
     if (clients.spare.empty()) clients.spare.emplace_back(*NewClient(address));
     std::shared_ptr<ClientCore> client = std::move(clients.spare.back());
@@ -189,7 +194,7 @@ class HttpCaller : public TrafficCaller {
       used->Reset();
       clients_[address].spare.push_back(std::move(used));
     };
-    return std::make_unique<HttpTrafficCall>(env_, kind_, last_request_, std::move(client), release);
+    return std::make_unique<HttpTrafficCall>(env_, kind_, Numbered(last_request_), std::move(client), release);
   }
 
   void KeepOnly(const std::vector<std::string>& addresses) override {
@@ -197,6 +202,18 @@ class HttpCaller : public TrafficCaller {
   }
 
  private:
+  std::shared_ptr<const transport::HttpClientRequest> Numbered(const transport::HttpClientRequest& request) {
+    // Other requests are not copied, which would cost rate.
+    if (!is_numbered_) return {std::shared_ptr<void>(), &request};
+    auto numbered = std::make_shared<transport::HttpClientRequest>(request);
+    const std::string number = std::to_string(++number_);
+    for (std::string* text : {&numbered->target, &numbered->body}) {
+      for (size_t at = 0; (at = text->find(kRequestNumber, at)) != std::string::npos;)
+        text->replace(at, kRequestNumber.size(), number);
+    }
+    return numbered;
+  }
+
   struct Clients {
     std::map<int64_t, std::shared_ptr<ClientCore>> persistent;
     std::vector<std::shared_ptr<ClientCore>> spare;  // without connections; a new one would parse the certificates
@@ -207,6 +224,10 @@ class HttpCaller : public TrafficCaller {
   const transport::HttpClientRequest request_;
   transport::HttpClientRequest last_request_;  // of its connection
   const transport::HttpClientOptions options_;
+  const bool is_numbered_ = kind_.protocol == Protocol::kHttp && !kind_.is_query &&
+                            (kind_.path + kind_.body).find(kRequestNumber) != std::string::npos;
+  // Several traffic pods may call one workload.
+  int64_t number_ = env_.random().Between(1, 999'999) * 1'000'000;
   std::map<std::string, Clients> clients_;
 };
 

@@ -128,7 +128,7 @@ properties:
                   description: The method, such as POST. The default is GET.
                 path:
                   type: string
-                  description: The path and query. The default is /, or else the path of the pods' HTTP probe.
+                  description: The path and query. The default is /, or else the path of the pods' HTTP probe. Here and in the body, {n} is a new number each time.
                 body:
                   type: string
                   description: The request body, of at most 32 KiB.

@@ -18,6 +18,9 @@ enum class Protocol : unsigned char { kUnknown, kHttp, kGrpc, kTcp, kCommand };
 inline constexpr int kDefaultCommandRate = 5;
 
 // What is left open here is derived from the Service and its pods, or found out by trying.
+// In the path and the body of HTTP requests, this stands for a number that no other request has.
+inline constexpr std::string_view kRequestNumber = "{n}";
+
 struct TrafficSpec {
   std::string name;
   std::string ns;
@@ -53,6 +56,9 @@ struct TrafficSpec {
   enum class Names : unsigned char { kKeys, kFlags };
   Status Check(Names names = Names::kKeys) const;
 
+  bool IsNumbered() const {
+    return protocol == Protocol::kHttp && (path + body).find(kRequestNumber) != std::string::npos;
+  }
   // The plural noun for what is sent.
   std::string unit() const;
   std::string PodName(const std::string& run) const { return "kubeproof-traffic-" + run + "-" + name; }

@@ -87,10 +87,11 @@ Status TrafficPod::CheckGeneration(const std::vector<Objective>& objectives) con
                           !spec().header_secret.empty() || !spec().header_variables.empty() ||
                           spec().connections == "persistent" || !objectives.empty();
   const int generation = log_.batches.front().generation;
-  if (generation >= (!spec().expected.empty() ? 4 : needs_more ? 3 : 1)) return Status::Ok();
-  return {Code::kFailedPrecondition, "the image " + spec().image + " is of an earlier release, which " +
-                                         (generation < 3 ? "sends only plain GET requests" : "ignores bodies") +
-                                         "; `kubeproof chaos agent install` builds a new one"};
+  if (generation >= (!spec().expected.empty() || spec().IsNumbered() ? 4 : needs_more ? 3 : 1)) return Status::Ok();
+  return {Code::kFailedPrecondition,
+          "the image " + spec().image + " is of an earlier release, which " +
+              (generation < 3 ? "sends only plain GET requests" : "neither numbers requests nor reads responses") +
+              "; `kubeproof chaos agent install` builds a new one"};
 }
 
 Status TrafficPod::MeasureBaseline(const std::vector<Objective>& objectives) {

@@ -9,8 +9,8 @@ from workloads import steps
 from workloads.expectations import fails, fails_without_a_fix, has_no_verdict, is_refused_without, lists_risks, passes
 from workloads.images import REDIS
 from workloads.manifests import (PORT, PROXY_PORT, TOKEN, TOKEN_SECRET, WAIT_BEFORE_STOP, autoscaler, budget, client,
-                                 http_get, one_per_node_of_two, postgres, probe, proxy, redis, replicated_redis, server,
-                                 service, single, web, workers, workload)
+                                 http_get, one_per_node_of_two, postgres, probe, proxy, redis, replicated_redis,
+                                 resource, server, service, single, web, workers, workload)
 from workloads.trial import Trial
 
 BACKEND = single("backend", server())
@@ -161,6 +161,12 @@ OF_STATES = {
     "strict-probe": fragile(
         [*web(server("--work-time=750ms", livenessProbe={"httpGet": http_get("/"), "periodSeconds": 2})), client()],
         {"slow-pod": "strict-probe"}),
+    # The StatefulSet controller stands in for an operator that never hands over the role.
+    "primary": Trial(
+        [workload("StatefulSet", "web", 2, {"containers": [server("--start-time=3s")]}), budget("web"), client(),
+         resource("v1", "Service", "web", selector={"statefulset.kubernetes.io/pod-name": "web-1"},
+                  ports=[{"port": PORT}])],
+        fails({"pod-loss": "slow-failover"}), "--checks=pod-loss", target="statefulset/web"),
     "ready-too-early": fragile([*web(server("--warm-time=6s", readinessProbe=probe(httpGet=http_get("/dependency")))),
                                 client()], {"pod-loss": "ready-too-early"}),
 }
