@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/audit/workloads/patches.h"
 #include "chaos/experiments/runner/forecast/pod_data.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
@@ -9,143 +10,10 @@
 
 namespace kp::chaos::audit {
 
-using api::Arr;
 using api::Obj;
 using api::Value;
 
 namespace {
-
-constexpr int64_t kSleepSeconds = 10;
-
-// A second replica of such a workload may have other data than the first, or may corrupt it.
-// Protocols other than HTTP and gRPC are mostly those of databases, and the strategy Recreate means one pod at a time.
-bool HasState(const Subject& subject) {
-  const Target& target = subject.target;
-  const bool may_be_database = !subject.port.is_null() && subject.route.spec.protocol >= Protocol::kTcp;
-  const bool is_exclusive =
-      target.replicas() == 1 && target.object["spec"]["strategy"]["type"].AsString() == "Recreate";
-  return may_be_database || is_exclusive || target.kind == "StatefulSet" ||
-         HasPersistentVolume(target.pod_template()) || KeepsDataInPods(target);
-}
-
-Value PodPatch(const Value& spec) { return Value::EmptyObject().With({"spec", "template", "spec"}, spec); }
-
-// Returns null if `change` returns null for every container.
-Value ContainerPatch(const std::vector<Value>& containers, const std::function<Value(const Value&)>& change) {
-  Value changed;
-  for (const Value& container : containers) {
-    if (const Value patch = change(container); !patch.is_null())
-      changed = changed.Append(patch.With("name", container["name"]));
-  }
-  return changed.is_null() ? changed : PodPatch(Obj({{"containers", changed}}));
-}
-
-std::vector<Value> AllContainers(const Target& target) {
-  const auto all = target.pod_template()["spec"]["containers"].items();
-  return std::vector<Value>(all.begin(), all.end());
-}
-
-// A strategic merge would keep the old handler beside the new one.
-Value Replacing(const Value& old, Value handler) {
-  for (const char* kind : {"exec", "httpGet", "tcpSocket", "grpc", "sleep"}) {
-    if (old.Has(kind) && !handler.Has(kind)) handler = handler.With(kind, nullptr);
-  }
-  return handler;
-}
-
-// text of: the user's hook
-bool OnlySleeps(const Value& hook) {
-  std::string line;
-  for (const Value& word : hook["exec"]["command"].items()) line += word.str() + " ";
-  return line.find("sleep ") != std::string::npos && line.find_first_of(";&|\n") == std::string::npos;
-}
-
-// The sleep action needs no shell in the image. All containers get it, because a proxy is of no use without its
-// backend.
-Value SleepPatch(const Target& target, bool replaces_commands) {
-  const int64_t seconds = std::max(PreStopSeconds(target), kSleepSeconds);
-  const Value patch = ContainerPatch(AllContainers(target), [&](const Value& container) {
-    const Value& hook = container["lifecycle"]["preStop"];
-    if (!hook.is_null() && !(replaces_commands && OnlySleeps(hook))) return Value();
-    return Value::EmptyObject().With({"lifecycle", "preStop"},
-                                     Replacing(hook, Obj({{"sleep", Obj({{"seconds", seconds}})}})));
-  });
-  const int64_t grace = target.pod_template()["spec"]["terminationGracePeriodSeconds"].AsInt(30);
-  if (patch.is_null() || grace >= 2 * seconds) return patch;
-  return patch.With({"spec", "template", "spec", "terminationGracePeriodSeconds"}, grace + seconds);
-}
-
-// Returns the handler of a probe that sends what the traffic has sent, or null if the kubelet cannot do that.
-Value HandlerLike(const std::optional<TrafficRequest>& request, const Subject& subject) {
-  const TrafficSpec& spec = subject.route.spec;
-  const bool is_special = spec.IsNumbered() || !spec.headers.empty() || !spec.header_secret.empty() ||
-                          !spec.header_variables.empty() || !spec.tls_secret.empty() || !spec.ingress.empty();
-  if (!request || is_special) return {};
-  const Value& port = subject.port["targetPort"];
-  if (request->protocol == Protocol::kGrpc && !request->tls && request->path == kGrpcHealthCheck && port.is_int())
-    return Obj({{"grpc", Obj({{"port", port}})}});
-  if (request->protocol != Protocol::kHttp || request->method != "GET" || request->version == "2" ||
-      request->status != 0)
-    return {};
-  return Obj(
-      {{"httpGet", Obj({{"path", request->path}, {"port", port}, {"scheme", request->tls ? "HTTPS" : "HTTP"}})}});
-}
-
-// Such a probe fails only when the traffic does, so it passes whichever check the traffic passes. One that only
-// connects would miss a hung pod, and a startupProbe that needs a dependency would keep pods from starting.
-Value ReadinessLikeTraffic(const Value& container, const Subject& subject,
-                           const std::optional<TrafficRequest>& request) {
-  const Value handler = HandlerLike(request, subject);
-  if (handler.is_null()) return {};
-  const int64_t timeout = std::chrono::ceil<std::chrono::seconds>(subject.route.spec.timeout).count();
-  const Value probe = handler.With("periodSeconds", 5).With("timeoutSeconds", timeout);
-  return Obj({{"readinessProbe", Replacing(container["readinessProbe"], probe)}});
-}
-
-Value ReadinessPatch(const Subject& subject, const std::optional<TrafficRequest>& request) {
-  return ContainerPatch({ServingContainers(subject).front()},
-                        [&](const Value& container) { return ReadinessLikeTraffic(container, subject, request); });
-}
-
-// A readiness probe then has to notice a hung pod.
-Value LocalLivenessPatch(const Subject& subject, const std::optional<TrafficRequest>& request) {
-  return ContainerPatch(ServingContainers(subject), [&](const Value& container) {
-    const Value& probe = container["livenessProbe"];
-    const Value& port = probe[probe.Has("grpc") ? "grpc" : "httpGet"]["port"];
-    const Value& readiness = container["readinessProbe"];
-    const bool is_same = readiness["httpGet"] == probe["httpGet"] && readiness["grpc"] == probe["grpc"];
-    const bool suffices = !readiness.is_null() && !readiness.Has("tcpSocket") && !is_same;
-    const Value patch = suffices ? Value::EmptyObject() : ReadinessLikeTraffic(container, subject, request);
-    if (port.is_null() || patch.is_null()) return Value();
-    return patch.With("livenessProbe", Replacing(probe, Obj({{"tcpSocket", Obj({{"port", port}})}})));
-  });
-}
-
-Value PatientProbePatch(const Target& target) {
-  constexpr int64_t kTimeoutSeconds = 5;
-  return ContainerPatch(AllContainers(target), [&](const Value& container) {
-    Value patch;
-    for (const char* kind : {"readinessProbe", "livenessProbe"}) {
-      if (container.Has(kind) && container[kind]["timeoutSeconds"].AsInt(1) < kTimeoutSeconds)
-        patch = patch.With({kind, "timeoutSeconds"}, kTimeoutSeconds);
-    }
-    return patch;
-  });
-}
-
-Value SpreadPatch(const Subject& subject, const char* key) {
-  const Target& target = subject.target;
-  Value constraint = Obj({{"maxSkew", 1},
-                          {"topologyKey", key},
-                          {"whenUnsatisfiable", "DoNotSchedule"},
-                          {"nodeTaintsPolicy", "Honor"},
-                          {"labelSelector", target.object["spec"]["selector"]}});
-  // Otherwise the old pods count during a rollout, and all new ones can end up together.
-  if (target.kind == "Deployment") constraint = constraint.With("matchLabelKeys", Arr({"pod-template-hash"}));
-  // The volumes of a stateful pod may tie it to its place, where it would then stay Pending.
-  const bool is_tied = target.pod_template()["spec"].Has("nodeName") || HasState(subject);
-  return is_tied ? Value() : PodPatch(Obj({{"topologySpreadConstraints", Arr({constraint})}}));
-}
 
 // The scheduler applies a constraint only to new pods.
 Advice AdviceOnSpread(const std::string& place, const char* key, const Subject& subject) {
@@ -170,12 +38,6 @@ bool NeedsOwnNode(const Target& target) {
   };
   return spec["hostNetwork"].AsBool() || std::ranges::any_of(spec["containers"].items(), has_host_port) ||
          !spec["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"].empty();
-}
-
-Value StrategyPatch(const Subject& subject, int surge, int unavailable) {
-  if (subject.target.kind != "Deployment" || HasState(subject)) return {};
-  const Value rolling = Obj({{"maxSurge", surge}, {"maxUnavailable", unavailable}});
-  return Value::EmptyObject().With({"spec", "strategy"}, Obj({{"type", "RollingUpdate"}, {"rollingUpdate", rolling}}));
 }
 
 Value Budget(const std::string& name, const Target& target, const Value& spec) {
