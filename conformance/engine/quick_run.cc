@@ -6,7 +6,10 @@
 
 #include "conformance/catalogue.h"
 #include "conformance/guest/add_ons.h"
+#include "fixtures/user/environment/user_network.h"
+#include "reference/api/codecs/plain_text.h"
 #include "reference/base/strings.h"
+#include "reference/runtime/joined_files.h"
 
 namespace kp::cli {
 
@@ -26,9 +29,14 @@ std::set<std::string> QuickSelection(const std::vector<std::string>& required_ad
   return ids;
 }
 
-std::vector<conformance::ReachTarget> ReachTargets(const ClusterShape& shape) {
+std::vector<conformance::ReachTarget> ReachTargets(const ClusterShape& shape, runtime::Disk& disk) {
   std::vector<conformance::ReachTarget> targets;
-  for (const std::string& text : shape.reach) targets.push_back(*conformance::ParseReachTarget(text));
+  for (const std::string& text : shape.reach) {
+    targets.push_back(*conformance::ParseReachTarget(text));
+    const std::string path = Authorities(disk);
+    if (const auto pem = api::PemText(runtime::ReadFileOrFolder(disk, path), path); pem.ok())
+      targets.back().ca_pem = *pem;
+  }
   return targets;
 }
 

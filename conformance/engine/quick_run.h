@@ -16,7 +16,7 @@ namespace kp::cli {
 std::set<std::string> QuickSelection(const std::vector<std::string>& required_add_ons);
 
 // Those of --reach, which must be valid.
-std::vector<conformance::ReachTarget> ReachTargets(const ClusterShape& shape);
+std::vector<conformance::ReachTarget> ReachTargets(const ClusterShape& shape, runtime::Disk& disk);
 
 // A quick run passes only if its health check was complete, and ran a pod. --allow-no-pods waives both
 // if no pod ran.

@@ -325,7 +325,7 @@ class RemoteHost : public BackendHost {
                                                          .namespace_labels = shape_.namespace_labels,
                                                          .interrupted = IsInterrupted,
                                                          .is_quick = shape_.quick,
-                                                         .reach = ReachTargets(shape_),
+                                                         .reach = ReachTargets(shape_, observed_->env().disk()),
                                                          .reuses_namespaces = !shape_.fresh_namespaces,
                                                          .has_faults = shape_.faults});
   }

@@ -40,6 +40,7 @@ struct ReachTarget {
   std::string host = {};
   int port = 0;
   std::string path = "/";
+  std::string ca_pem = {};  // the CAs that the user's machine trusts
 };
 
 // "HOST:PORT", or a URL with the scheme http or https.

@@ -7,10 +7,7 @@
 #include "conformance/guest/health/node_pods.h"
 #include "conformance/test_image.h"
 #include "fixtures/servers/tls_from_pod.h"
-#include "fixtures/user/environment/user_network.h"
-#include "reference/api/codecs/plain_text.h"
 #include "reference/base/strings.h"
-#include "reference/runtime/joined_files.h"
 
 namespace kp::conformance::health {
 namespace {
@@ -19,12 +16,6 @@ using api::Value;
 using fixtures::TlsExchange;
 
 constexpr Duration kExchangeBudget = 10s;
-
-std::string TrustedCas(runtime::Disk& disk) {
-  const std::string path = cli::Authorities(disk);
-  const Result<std::string> pem = api::PemText(runtime::ReadFileOrFolder(disk, path), path);
-  return pem.ok() ? *pem : "";
-}
 
 // text of: OpenSSL's X509_verify_cert_error_string
 bool HasUnknownIssuer(const TlsExchange& exchange) {
@@ -89,8 +80,7 @@ class TlsClients {
     const std::string request =
         "GET " + target.path + " HTTP/1.1\r\nHost: " + target.host + "\r\nConnection: close\r\n\r\n";
     const auto is_accepted = [](int status) { return status < 500; };
-    fixtures::TlsFromPod call{Pipe(target.host, std::to_string(target.port)), target.host,
-                              TrustedCas(exam_.cluster().env().disk()), request};
+    fixtures::TlsFromPod call{Pipe(target.host, std::to_string(target.port)), target.host, target.ca_pem, request};
     if (call.ca_pem.empty() || HasUnknownIssuer(fixtures::ExchangeFromPod(exam_.cluster(), call, kExchangeBudget))) {
       exam_.Warn({"certificates", "the certificate of " + target.text +
                                       " was not verified, because its CA is unknown; SSL_CERT_FILE can name it"});
