@@ -89,10 +89,11 @@ class HitNetworks : public HostFault {
   HitNetworks(Fault fault, std::string name, std::vector<int> processes)
       : fault_(std::move(fault)), name_(std::move(name)), processes_(std::move(processes)) {}
 
-  // New connections go to the server again, while those through a proxy finish their requests.
+  // New connections go to the server again, while those through a proxy finish their requests. A queue releases its
+  // packets while its rules exist, because the kernel drops them with the hook.
   ~HitNetworks() override {
-    if (means() != Means::kProxy) return;
-    rules_.clear();
+    if (means() != Means::kProxy && means() != Means::kPacketQueue) return;
+    if (means() == Means::kProxy) rules_.clear();
     const Duration deadline = SinceBoot() + kDrainTime;
     for (const HelperProcess& helper : helpers_) helper.Drain(deadline);
   }

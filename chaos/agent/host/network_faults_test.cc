@@ -123,6 +123,14 @@ TEST_P(PacketFaultsTest, DelayDuplicateOrCorrupt) {
   EXPECT_EQ(Receive(server_), "intact");
 }
 
+TEST_P(PacketFaultsTest, ReleaseDelayedPacketsWhenTheyEnd) {
+  Begin(kCustomer, {.kind = kDelay, .peer = kShop, .amount = 1h});
+  Send("held");
+  EXPECT_EQ(AwaitEffect(), "hit 1 packet");
+  End();
+  EXPECT_EQ(Receive(server_), "held");
+}
+
 TEST_P(PacketFaultsTest, LosePacketsWithoutAnErrorForTheirSender) {
   const int on = 1;
   ASSERT_EQ(setsockopt(client_.get(), IPPROTO_IP, IP_RECVERR, &on, sizeof on), 0);  // reports local drops, too

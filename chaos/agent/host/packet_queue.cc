@@ -29,6 +29,7 @@ namespace {
 constexpr int kFirstQueue = 27500;
 constexpr int kQueues = 100;
 constexpr uint32_t kMostPackets = 100'000;  // that wait
+constexpr Duration kDrainPoll = 20ms;
 constexpr int kBufferBytes = 8 << 20;
 constexpr uint32_t kLargestPacket = 0xffff;
 constexpr uint32_t kIpHeader = 40;  // includes the addresses of both versions
@@ -97,14 +98,19 @@ class PacketQueue {
   }
 
   [[noreturn]] void Run() {
+    link_.AddTasks(1);
     link_.Ready(queue_);
-    for (;;) {
+    while (!link_.is_draining()) {
       pollfd ready{socket_.get(), POLLIN, 0};
-      const Duration left = late_.empty() ? Duration(1h) : std::max(late_.top().first - SinceBoot(), Duration(0));
+      const Duration left =
+          late_.empty() ? kDrainPoll : std::clamp<Duration>(late_.top().first - SinceBoot(), 0s, kDrainPoll);
       const timespec time{static_cast<time_t>(left / 1s), static_cast<long>((left % 1s).count())};
       if (ppoll(&ready, 1, &time, nullptr) > 0) Receive();
       for (; !late_.empty() && late_.top().first <= SinceBoot(); late_.pop()) Decide(late_.top().second, {});
     }
+    ReleaseAll();
+    link_.AddTasks(-1);
+    for (;;) pause();
   }
 
  private:
@@ -113,6 +119,16 @@ class PacketQueue {
     uint32_t mark = 0;
     std::string content = {};  // "": as it came
   };
+
+  // The kernel drops the packets that a queue has when its process ends. Without room in the queue, new ones pass.
+  void ReleaseAll() {
+    for (; !late_.empty(); late_.pop()) Decide(late_.top().second, {});
+    NetlinkRequest request(NFNL_SUBSYS_QUEUE << 8 | NFQNL_MSG_CONFIG, 0, QueueHeader(queue_));
+    request.Put(NFQA_CFG_QUEUE_MAXLEN, htonl(0));
+    Tell(request);
+    for (pollfd ready{socket_.get(), POLLIN, 0}; poll(&ready, 1, 0) > 0;) Receive();
+    for (; !late_.empty(); late_.pop()) Decide(late_.top().second, {});
+  }
 
   void Receive() {
     alignas(nlmsghdr) char buffer[2 * kLargestPacket];
@@ -190,6 +206,10 @@ class PacketQueue {
     request.Put(NFQA_VERDICT_HDR, &decision, sizeof decision);
     if (verdict.mark != 0) request.Put(NFQA_MARK, htonl(verdict.mark));
     if (!verdict.content.empty()) request.Put(NFQA_PAYLOAD, verdict.content.data(), verdict.content.size());
+    Tell(request);
+  }
+
+  void Tell(NetlinkRequest& request) const {
     std::string bytes = request.Finish(0);
     auto* header = reinterpret_cast<nlmsghdr*>(bytes.data());
     header->nlmsg_flags = NLM_F_REQUEST;  // no answer
