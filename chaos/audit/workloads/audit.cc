@@ -270,7 +270,10 @@ class Auditor {
     if (run_id_.empty()) return result;
     Record(std::exchange(run_id_, ""), result.outcome);
     const Observation& observed = result.observed;
-    if (const Need need = NeedShownBy(result); need != Need::kUnknown) needs_[round.dependency.name] = need;
+    Need& known = needs_[round.dependency.name];
+    if (const Need shown = NeedShownBy(result);
+        shown != Need::kUnknown && (shown != Need::kUnused || known == Need::kUnknown))
+      known = shown;
     is_unbalanced_ |=
         observed.LostPod() || observed.Restarts() > 0 || observed.BecameUnready() || observed.measured.failed > 0;
     // After a timeout, the node's connection tracking still leads the traffic pod's source port to the lost endpoint.

@@ -210,6 +210,7 @@ Need NeedShownBy(const CheckResult& result) {
   const Observation& observed = result.observed;
   const Measurement& measured = observed.measured;
   const bool was_absent = result.check == Check::kDependencyDown || result.check == Check::kDependencyOutage;
+  if (was_absent && result.outcome == reports::Outcome::kNotApplicable) return Need::kUnused;
   if (!was_absent || result.outcome != reports::Outcome::kPass || (observed.request && observed.request->is_query))
     return Need::kUnknown;
   if (measured.failed == 0)

@@ -34,7 +34,7 @@ enum class Dialing : unsigned char { kUnknown, kOldAddress, kDependency, kNothin
 inline constexpr Duration kLongestFallback = 5s;
 
 // Whether requests need the round's dependency, as far as earlier checks have shown it.
-enum class Need : unsigned char { kUnknown, kOptional, kRequired };
+enum class Need : unsigned char { kUnknown, kOptional, kRequired, kUnused };
 
 struct Observation {
   ExperimentResult run;

@@ -170,6 +170,9 @@ TEST(Judge, APodMustStartWithoutADependencyThatItsRequestsDoNotNeed) {
   EXPECT_THAT(Judge(kStartWithoutDependency, Lasting(observed), {}, {}).causes, ElementsAre(kNoRetryAtStart));
   observed.has_served = true;
   EXPECT_THAT(Judge(kStartWithoutDependency, observed, {}, {}).causes, ElementsAre(kNeedsDependencyToStart));
+  Observation unused = observed;
+  unused.need = Need::kUnused;
+  EXPECT_THAT(Judge(kStartWithoutDependency, unused, {}, {}).risks, ElementsAre(kNeedsDependencyToStart));
   observed.started_during_fault = true;
   EXPECT_EQ(Judge(kStartWithoutDependency, observed, {}, {}).outcome, Outcome::kPass);
 }

@@ -166,7 +166,7 @@ void JudgePeak(const Observation& observed, const AuditOptions& options, Claim& 
 
 // Exit codes from 128 on are those of signals, such as the fault's. An init container may wait for the dependency.
 bool ExitedAtStart(const Observation& observed) {
-  return !observed.started_during_fault && std::ranges::any_of(observed.pods_after, [&](const api::Value& pod) {
+  return std::ranges::any_of(observed.pods_after, [&](const api::Value& pod) {
     return !observed.spared.contains(pod["metadata"]["uid"].str()) && pod["spec"]["initContainers"].empty() &&
            std::ranges::any_of(pod["status"]["containerStatuses"].items(), [](const api::Value& status) {
              const int64_t code = status["lastState"]["terminated"]["exitCode"].AsInt();
@@ -180,7 +180,10 @@ void JudgeStart(const Observation& observed, const AuditOptions& options, Claim&
   const auto has_init_containers = [](const api::Value& pod) { return !pod["spec"]["initContainers"].empty(); };
   if (std::ranges::any_of(observed.pods_before, has_init_containers)) claim.Limit("init containers did not run again");
   if (observed.started_during_fault || observed.Restarts() == 0 || EndedEarly(observed)) return;
-  if (options.are_dependencies_optional || (observed.has_served && DoesRealWork(observed, options.traffic))) {
+  // Other requests than the traffic's may need a dependency that it does not use.
+  const bool has_fallback =
+      observed.has_served && observed.need != Need::kUnused && DoesRealWork(observed, options.traffic);
+  if (options.are_dependencies_optional || has_fallback) {
     claim.Refute("a pod did not become ready without the dependency" +
                  std::string(observed.has_served ? ", although it had served without it" : ""));
   } else {
@@ -360,8 +363,10 @@ CheckResult Judge(Check check, const Observation& observed, const std::set<Weakn
   if (verdict.passed() && check == Check::kSlowDependency && MayWaitForDependency(observed, options) &&
       observed.measured.outage > options.tolerated)
     result.risks = {Weakness::kWaitsForDependency};
-  if (verdict.passed() && check == Check::kStartWithoutDependency && ExitedAtStart(observed))
-    result.risks = {Weakness::kExitsAtStart};
+  if (verdict.passed() && check == Check::kStartWithoutDependency && !observed.started_during_fault) {
+    if (observed.need == Need::kUnused) result.risks = {Weakness::kNeedsDependencyToStart};
+    if (ExitedAtStart(observed)) result.risks = {Weakness::kExitsAtStart};
+  }
   if (const std::string why = verdict.failed() ? WhyOverloadMayExplain(result, options.traffic) : ""; !why.empty()) {
     result.claim.refutations.clear();
     result.claim.Doubt(why);
