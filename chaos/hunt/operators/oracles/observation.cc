@@ -2,6 +2,19 @@
 
 #include <nlohmann/json.hpp>
 
+// A JSON object would keep only one of the pods whose names are generated.
+template <>
+struct nlohmann::adl_serializer<std::multimap<std::string, std::string>> {
+  using Pairs = std::vector<std::pair<std::string, std::string>>;
+  static void to_json(json& text, const std::multimap<std::string, std::string>& map) {  // NOLINT: the library's name
+    text = Pairs(map.begin(), map.end());
+  }
+  static void from_json(const json& text, std::multimap<std::string, std::string>& map) {  // NOLINT: the library's name
+    const auto pairs = text.get<Pairs>();
+    map = {pairs.begin(), pairs.end()};
+  }
+};
+
 namespace kp::reports {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, rule, object, field, expected, actual, check, message, evidence, cause,
