@@ -34,6 +34,7 @@ kp_script_test(hunt/operator hunt/operators/hunt_operator_test.py TIMEOUT 900 CO
 kp_script_test(hunt/operator/changes hunt/operators/hunt_changes_test.py TIMEOUT 900 COST 140)
 kp_script_test(hunt/operator/shipped hunt/operators/hunt_shipped_test.py CASES PEERS TIMEOUT 1500)
 kp_script_test(hunt/operator/life hunt/operators/hunt_life_test.py CASES PEERS TIMEOUT 3600)
+kp_script_test(hunt/operator/features hunt/operators/hunt_features_test.py CASES PEERS TIMEOUT 3600)
 kp_script_test(hunt/operator/real hunt/operators/real/real_operators_test.py CASES ALONE PEERS TIMEOUT 10800)
 kp_script_test(charts/manifests audit/charts/manifests_test.py)
 kp_script_test(charts/helm audit/charts/charts_test.py TIMEOUT 900 COST 60)

@@ -54,7 +54,7 @@ void Announce(const operators::Reproducer& found, const std::string& same_as) {
   for (const operators::TimedApiFault& fault : found.plan) faults.push_back(operators::Describe(fault));
   const std::string trigger = !found.change.empty() ? "with the change " + found.change
                               : found.plan.empty()
-                                  ? "without any fault or generated change"
+                                  ? "without any fault or generated change, after " + found.problems[0].check
                                   : "with " + operators::ToText(found.plan) + " (" + Join(faults, "; ") + ")";
   Say("found " + (found.scenario.empty() ? "" : "in " + found.scenario + " ") + trigger +
       (same_as.empty() ? "" : ": the same as " + same_as));
@@ -93,6 +93,10 @@ Status HuntWithUpgrade(const HuntFlags& wanted, search::Campaign& campaign) {
 Status HuntWithFaults(const HuntFlags& wanted, search::Campaign& campaign) {
   const Status status = operators::HuntOperator(wanted.hunt, wanted.faults, campaign, ListenerFor(wanted));
   if (!wanted.only.empty() && !wanted.IsReplay()) campaign.claim().Limit("--only selected " + Join(wanted.only, ", "));
+  if (wanted.plan == "none") {
+    if (status.ok()) std::printf("%s without faults\n", CountFindings(campaign).c_str());
+    return status;
+  }
   const search::Coverage coverage = campaign.coverage();
   std::string summary = CountFindings(campaign) + " in " + std::to_string(campaign.ledger().trials.size()) +
                         (campaign.ledger().trials.size() == 1 ? " run with faults" : " runs with faults");
@@ -127,6 +131,7 @@ int ListFaults() {
 
 std::string TrialsOf(const HuntFlags& wanted) {
   if (!wanted.upgrade_from.empty()) return "the upgrade from " + wanted.upgrade_from;
+  if (wanted.plan == "none") return "the steps without faults";
   if (wanted.IsReplay()) return wanted.generate ? "the change " + wanted.changes.change : "the faults " + wanted.plan;
   if (wanted.generate)
     return "generated changes" + (wanted.changes.fields.empty() ? "" : " of " + Join(wanted.changes.fields, ", "));

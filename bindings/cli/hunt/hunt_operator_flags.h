@@ -47,7 +47,9 @@ struct HuntOperatorFlags {
   Duration time{};
   std::vector<std::string> arguments;  // all words after "hunt operator"
 
-  bool IsReplay() const { return !plan.empty() || !changes.change.empty(); }
+  // All samples run without faults, which shows how far the operator gets.
+  bool IsSurvey() const { return plan == "none" && hunt.scenario.empty() && objects.empty(); }
+  bool IsReplay() const { return (!plan.empty() && !IsSurvey()) || !changes.change.empty(); }
 };
 
 // `argc` ends before the "--". Errors are usage errors.

@@ -133,7 +133,7 @@ Status ReadScenarios(HuntOperatorFlags& wanted) {
     return !hunt.scenario.empty() && !(hunt.scenario + ":").starts_with(sample.name + ":");
   });
   if (hunt.samples.empty()) return BadInput("--scenario: no such sample; expected a name such as " + example);
-  const bool is_ambiguous = !wanted.plan.empty() && hunt.scenario.empty();
+  const bool is_ambiguous = !wanted.plan.empty() && !wanted.IsSurvey() && hunt.scenario.empty();
   return is_ambiguous ? BadInput("with --samples, --plan needs --scenario") : Status::Ok();
 }
 
@@ -222,7 +222,7 @@ std::string SettingsOf(const HuntOperatorFlags& wanted) {
   // A chart may render random values, so only its name is a setting.
   const std::string install = hunt.hunted.release.shipped ? hunt.hunted.release.shipped->source : "";
   return "hunt operator --nodes " + std::to_string(wanted.nodes) + (wanted.generate ? " --generate" : "") +
-         flag("only", wanted.only) + flag("fields", wanted.changes.fields) +
+         (wanted.IsSurvey() ? " --plan none" : "") + flag("only", wanted.only) + flag("fields", wanted.changes.fields) +
          flag("skip-fields", wanted.changes.skipped_fields) + flag("install", {install}) +
          flag("values", wanted.install.values) + flag("scenario", {hunt.scenario}) +
          flag("upgrade-from", {wanted.upgrade_from}) + flag("shard", {wanted.shard}) +

@@ -9,8 +9,6 @@
 namespace kp::chaos::operators {
 namespace {
 
-// An operator may ask once whether it has a permission that it does not need.
-constexpr int kRepeatedDenials = 3;
 constexpr size_t kMostCauses = 6;
 
 // A status rightly tells of a restart, and claims are kept by design.
@@ -24,6 +22,15 @@ Findings LastingDifferences(const Observation& before, const Observation& after,
   return differences;
 }
 
+// Even a random value, such as a password, has to stay. The operator's own objects may name its process.
+Findings ChangesByRestart(const Observation& at_start, const Observation& before, const Observation& now) {
+  Findings changes = LastingDifferences(before, now, {});
+  std::erase_if(changes, [&](const Finding& each) {
+    return std::ranges::any_of(at_start.written, [&](const std::string& key) { return each.object.starts_with(key); });
+  });
+  return changes;
+}
+
 Findings ProblemsOfStep(const Step& step, const std::vector<Observation>& seen, const Mask& mask) {
   const Observation& now = seen.back();
   const Observation& before = seen[seen.size() - 2];
@@ -34,17 +41,10 @@ Findings ProblemsOfStep(const Step& step, const std::vector<Observation>& seen, 
     const bool is_declined = ReportsProblem(before, now) && ReportsProblem(original, now);
     return is_declined ? Findings() : LastingEffects(original.state, before.state, now.state, mask);
   }
-  if (step.kind != Step::Kind::kRestart && step.kind != Step::Kind::kUpgrade) return {};
+  if (step.kind == Step::Kind::kRestart) return ProblemsOfRestart(seen[0], before, now);
+  if (step.kind != Step::Kind::kUpgrade) return {};
   Findings findings = Replacements(before, now);
-  // Even a random value, such as a password, has to stay. The operator's own objects may name its process.
-  Findings changes = LastingDifferences(before, now, {});
-  std::erase_if(changes, [&](const Finding& each) {
-    return std::ranges::any_of(seen[0].written, [&](const std::string& key) { return each.object.starts_with(key); });
-  });
-  if (step.kind == Step::Kind::kRestart) {
-    findings.insert(findings.end(), changes.begin(), changes.end());
-    return findings;
-  }
+  Findings changes = ChangesByRestart(seen[0], before, now);
   // A new release may change labels and add objects, as long as the workload keeps running with its credentials.
   for (const auto& [place, has_value] : DifferingFields(before.state, now.state)) {
     const auto& [key, field] = place;
@@ -80,11 +80,21 @@ Findings LostReadiness(const Scenario& scenario, const std::vector<Observation>&
 
 }  // namespace
 
+Findings ProblemsOfRestart(const Observation& at_start, const Observation& before, const Observation& now) {
+  Findings findings = Replacements(before, now);
+  std::ranges::move(ChangesByRestart(at_start, before, now), std::back_inserter(findings));
+  return findings;
+}
+
 Findings MissingPermissions(const RunRecord& run) {
+  return MissingPermissions(run.denied_permissions, kRepeatedDenials);
+}
+
+Findings MissingPermissions(const Counts& denied, int least) {
   Findings findings;
-  for (const auto& [permission, count] : run.denied_permissions) {
+  for (const auto& [permission, count] : denied) {
     const std::string resource = permission.substr(permission.rfind(' ') + 1);
-    if (count >= kRepeatedDenials && resource != "events" && resource != "events.events.k8s.io")
+    if (count >= least && resource != "events" && resource != "events.events.k8s.io")
       findings.push_back(LacksPermission(permission));
   }
   return findings;

@@ -8,11 +8,18 @@
 
 namespace kp::chaos::operators {
 
+// An operator may ask once whether it has a permission that it does not need.
+inline constexpr int kRepeatedDenials = 3;
+
 // A finding for each that the operator was denied repeatedly.
 Findings MissingPermissions(const RunRecord& run);
+Findings MissingPermissions(const Counts& denied, int least);
 
 // By the number of the step. The reference tells what varies by itself.
 std::map<int, Findings> ProblemsWithoutFaults(const Scenario& scenario, const RunRecord& run,
                                               const Reference& reference);
+
+// The objects that a restart of the operator has replaced or changed.
+Findings ProblemsOfRestart(const Observation& at_start, const Observation& before, const Observation& now);
 
 }  // namespace kp::chaos::operators

@@ -92,8 +92,9 @@ struct RunRecord {
 
 enum class ChangeEnd : unsigned char {
   kConverged,
-  kInvalid,  // the dry run rejects the change, or shows that it has no effect
-  kBusy,     // the patience ended while there was still progress
+  kInvalid,      // the dry run rejects the change, or shows that it has no effect
+  kUnreachable,  // the object does not become healthy with the change's context
+  kBusy,         // the patience ended while there was still progress
   // The others are failures.
   kCrashed,
   kRefused,

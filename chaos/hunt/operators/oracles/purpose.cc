@@ -8,13 +8,6 @@
 namespace kp::chaos::operators {
 namespace {
 
-bool IsEssential(const Finding& ignored) {
-  const std::string& field = ignored.field;
-  if (field.starts_with("spec.volumeClaimTemplates")) return false;  // the claims decide
-  return field.ends_with(".replicas") || field.ends_with(".image") || field.ends_with(".suspend") ||
-         field.find(".resources.") != std::string::npos;
-}
-
 Findings UnexpandedClaims(const State& before, const State& changed, const State& created) {
   constexpr char kSize[] = "spec.resources.requests.storage";
   Findings findings;
@@ -45,6 +38,13 @@ bool HasChangedOthers(const Observation& before, const Observation& changed) {
 }
 
 }  // namespace
+
+bool IsEssential(const Finding& difference) {
+  const std::string& field = difference.field;
+  if (field.starts_with("spec.volumeClaimTemplates")) return false;  // the claims decide
+  return field.ends_with(".replicas") || field.ends_with(".image") || field.ends_with(".suspend") ||
+         field.find(".resources.") != std::string::npos;
+}
 
 Findings MissedPurpose(const Observation& before, const Observation& changed, const Observation& created,
                        const Mask& mask) {

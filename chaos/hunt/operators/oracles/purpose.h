@@ -10,4 +10,7 @@ namespace kp::chaos::operators {
 Findings MissedPurpose(const Observation& before, const Observation& changed, const Observation& created,
                        const Mask& mask);
 
+// Whether it is about a number of replicas, an image, resources or a suspension.
+bool IsEssential(const Finding& difference);
+
 }  // namespace kp::chaos::operators

@@ -3,7 +3,10 @@
 #include <algorithm>
 
 #include "chaos/hunt/operators/oracles/change_oracles.h"
+#include "chaos/hunt/operators/oracles/purpose.h"
 #include "chaos/hunt/operators/oracles/readiness.h"
+#include "chaos/hunt/operators/oracles/reference.h"
+#include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::operators {
@@ -40,6 +43,18 @@ Finding TooFewPods(const char* rule, const Observation& usual, const Observation
           .actual = std::to_string(seen.running.size()),
           .message = "the number of ready pods stays " + std::to_string(seen.running.size()) + ", not " +
                      std::to_string(usual.running.size()) + ", and the operator reports no failure"};
+}
+
+// Some operators mean by Ready only that they have applied the specification, and say so in the reason.
+bool ClaimsReadyPods(const std::string& field, const std::string& text, const Fields& all) {
+  if (field == "status.conditions[Ready].status" || field == "status.conditions[Available].status") {
+    const auto reason = all.find(field.substr(0, field.rfind('.')) + ".reason");
+    return text == R"("True")" && (reason == all.end() || !Lower(reason->second).contains("reconcil"));
+  }
+  if (field == "status.readyReplicas" || field == "status.availableReplicas") return text != "0";
+  const bool sums_up = field == "status.phase" || field == "status.state" || field == "status.status";
+  return sums_up ? Lower(text) == R"("ready")" || Lower(text) == R"("healthy")"
+                 : field == "status.ready" && text == "true";
 }
 
 }  // namespace
@@ -95,6 +110,62 @@ Findings AfterFailedJob(const Observation& usual, const Observation& seen) {
   if (usual.is_finished && !seen.is_finished && !has_retried)
     return {{.rule = rule::kFailureIgnored, .message = "the Job has failed, but is neither retried nor reported"}};
   return StillUnready(usual, seen);
+}
+
+Findings AfterOverlap(const Observation& usual, const Observation& seen, const Mask& mask) {
+  if (ReportsProblem(usual, seen) || !NewQuestion(usual, seen).empty()) return {};
+  Findings findings = Differences(usual.state, seen.state, mask);
+  std::erase_if(findings, [](const Finding& each) {
+    return !IsEssential(each) || ResourceOfKey(each.object) == "pods" || ResourceOfKey(each.object) == "jobs" ||
+           each.field.starts_with("status.");
+  });
+  if (findings.empty() && seen.running.size() != usual.running.size())
+    return {TooFewPods(rule::kDoesNotRecover, usual, seen)};
+  return findings.empty() ? StillUnready(usual, seen) : findings;
+}
+
+Findings AfterLateDependencies(const Observation& usual, const Observation& seen) {
+  if (seen.has_failed || !NewQuestion(usual, seen).empty()) return {};
+  if (seen.running.size() >= usual.running.size()) return StillUnready(usual, seen);
+  Finding finding = TooFewPods(rule::kDoesNotRecover, usual, seen);
+  finding.message = "the number of ready pods stays " + finding.actual + ", not " + finding.expected +
+                    ", although the objects that the sample needs exist now";
+  return {finding};
+}
+
+Findings WithStuckPods(const Observation& usual, const Observation& seen) {
+  // Which of several custom resources the pods belong to is unknown.
+  if (usual.running.empty() || !seen.running.empty() || seen.given.size() != 1) return {};
+  const auto own = seen.state.find(*seen.given.begin());
+  if (own == seen.state.end() || !seen.unmet.empty()) return {};
+  for (const auto& [field, text] : own->second[0]) {
+    if (!ClaimsReadyPods(field, text, own->second[0])) continue;
+    return {{.rule = rule::kFalselyReady,
+             .object = own->first,
+             .field = field,
+             .actual = text,
+             .message = field + " is " + text + ", although no pod has ever been ready"}};
+  }
+  return {};
+}
+
+Findings AfterNeighbour(const Observation& usual, const Observation& seen, const Mask& mask, const api::Value& sample) {
+  Findings findings = Differences(usual.state, seen.state, mask);
+  std::erase_if(findings, [](const Finding& each) {
+    // The copy may leave something behind, as the sample does, and any write may leave a trace in an annotation.
+    const bool is_loss = each.rule == rule::kMissing || (each.rule == rule::kDiffers && !each.expected.empty());
+    return !is_loss || each.field.starts_with("status.") || each.field.contains("metadata.annotations");
+  });
+  for (Finding& each : Replacements(usual, seen)) {
+    if (usual.state.contains(each.object) || usual.running.contains(each.object)) findings.push_back(std::move(each));
+  }
+  const std::string spec = api::ToJson(sample["spec"]);
+  const auto is_named = [&](const Finding& each) {
+    const std::string name = each.object.substr(each.object.find_last_of("/ ") + 1);
+    return name != sample["metadata"]["name"].AsString() && spec.contains(Quote(name));
+  };
+  if (std::ranges::any_of(findings, is_named)) return {};
+  return findings.empty() ? StillUnready(usual, seen) : findings;
 }
 
 Findings RecreationsIn(const Observation& seen) {

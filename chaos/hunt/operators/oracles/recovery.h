@@ -17,6 +17,13 @@ Findings AfterEdit(const std::string& key, const Observation& usual, const Obser
 // The operator may either repair the loss of a pod or report it.
 Findings AfterLossOfPod(const Observation& usual, const Observation& seen);
 Findings AfterFailedJob(const Observation& usual, const Observation& seen);
+// The path to a state may leave traces, so only the purpose of the last change counts.
+Findings AfterOverlap(const Observation& usual, const Observation& seen, const Mask& mask);
+Findings AfterLateDependencies(const Observation& usual, const Observation& seen);
+// While no pod is ready, the status must not claim otherwise.
+Findings WithStuckPods(const Observation& usual, const Observation& seen);
+// After a copy of `sample` has come and gone. The copy shares the objects that the sample names, so those do not count.
+Findings AfterNeighbour(const Observation& usual, const Observation& seen, const Mask& mask, const api::Value& sample);
 
 // For the step in which the owner was deleted in the foreground.
 Findings RecreationsIn(const Observation& seen);

@@ -55,6 +55,30 @@ TEST(Recovery, OneCreationDuringADeletionMayComeFromACache) {
   EXPECT_EQ(RulesIn(RecreationsIn({.creations = {{"services a/b", 3}}})), Rules{rule::kFightsDeletion});
 }
 
+TEST(Recovery, CountsEachPodWithAGeneratedNameOfAnotherRun) {
+  const Observation two{.running = {{"pods a/web-*", "web:1"}, {"pods a/web-*", "web:1"}}};
+  const Observation usual = DecodedRecord(Encoded({.run = {.steps = {{.end = two}}}})).run.steps.at(0).end;
+  EXPECT_EQ(RulesIn(AfterLossOfPod(usual, {.running = {{"pods a/web-*", "web:1"}}})), Rules{rule::kDoesNotRecover});
+}
+
+TEST(Recovery, ReadyMayMeanOnlyThatTheSpecificationIsApplied) {
+  const auto with = [](const char* reason) {
+    Observation seen = WithObject(
+        "dbs a/db", {{"status.conditions[Ready].status", R"("True")"}, {"status.conditions[Ready].reason", reason}});
+    seen.given = {"dbs a/db"};
+    return RulesIn(WithStuckPods({.running = {{"pods a/db", "db:1"}}}, seen));
+  };
+  EXPECT_EQ(with("AllPodsReady"), Rules{rule::kFalselyReady});
+  EXPECT_EQ(with("ReconcileSuccess"), Rules{});
+}
+
+TEST(Recovery, ANeighbourSharesTheObjectsThatTheSampleNames) {
+  const Observation usual = WithObject("services a/front");
+  const auto sample = [](const char* service) { return api::Obj({{"spec", api::Obj({{"service", service}})}}); };
+  EXPECT_EQ(RulesIn(AfterNeighbour(usual, {}, {}, sample("other"))), Rules{rule::kMissing});
+  EXPECT_EQ(RulesIn(AfterNeighbour(usual, {}, {}, sample("front"))), Rules{});
+}
+
 TEST(Purpose, OfAnExpansionIsALargerClaim) {
   const auto with = [](const char* size) {
     return WithObject("persistentvolumeclaims a/data-0", {{"spec.resources.requests.storage", size}});

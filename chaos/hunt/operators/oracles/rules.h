@@ -35,12 +35,15 @@ inline constexpr char kDoesNotRecover[] = "does-not-recover";
 inline constexpr char kValueIgnored[] = "not-updated";
 inline constexpr char kNotCreated[] = "not-created";
 inline constexpr char kKept[] = "not-removed";
+inline constexpr char kNoEffect[] = "no-effect";
 inline constexpr char kPodsNotUpdated[] = "pods-not-updated";
 // After a step, or after a disturbance of the cluster.
 inline constexpr char kNotReady[] = "not-ready";
 inline constexpr char kNotRecreated[] = "not-recreated";
 inline constexpr char kNotReverted[] = "not-reverted";
 inline constexpr char kFailureIgnored[] = "failure-ignored";
+inline constexpr char kFalselyReady[] = "falsely-ready";
+inline constexpr char kSelectsForeign[] = "selects-foreign-pods";
 // After an upgrade.
 inline constexpr char kTemplateChanged[] = "template-changed";
 // After the deletion of the custom resources.

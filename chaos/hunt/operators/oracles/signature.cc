@@ -1,6 +1,7 @@
 #include "chaos/hunt/operators/oracles/signature.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <set>
 
@@ -9,6 +10,8 @@
 
 namespace kp::chaos::operators {
 namespace {
+
+constexpr char kTrace[] = "trace-in-conditions";
 
 bool IsOfProcess(const Finding& problem) {
   return problem.rule == rule::kPanics || problem.rule == rule::kExits || problem.rule == rule::kLacksPermission;
@@ -24,8 +27,19 @@ std::string PartOf(const std::string& field) {
   return plain.substr(0, plain.find_first_of(".[", begin));
 }
 
+// Whether only the wording of a condition differs, or one is missing that merely tells of the past, such as Created.
+bool IsTrace(const Finding& problem) {
+  const std::string& field = problem.field;
+  if (problem.rule != rule::kDiffers || !field.starts_with("status.conditions[")) return false;
+  const std::string type = field.substr(0, field.find(']'));
+  const bool is_awaited = std::ranges::any_of(std::array{"Ready", "Available", "Complete", "Succeeded", "Failed"},
+                                              [&](const char* word) { return type.contains(word); });
+  return field.ends_with("].reason") || field.ends_with("].message") || (problem.actual.empty() && !is_awaited);
+}
+
 std::string CauseOf(const Finding& problem, const std::string& owner) {
   const std::string& name = problem.rule;
+  if (IsTrace(problem)) return kTrace;
   // One decision of the author is behind all of these.
   if (name == rule::kNotRecreated || name == rule::kNotReverted || name == rule::kFightsDeletion) return name;
   if (IsOfProcess(problem) || name == rule::kRefusedWrite || name == rule::kNeverConverges) return "";
@@ -49,13 +63,14 @@ Findings WithCauses(Findings problems, const std::string& owner) {
 }
 
 bool IsMinor(const Finding& problem) {
-  return problem.rule == rule::kNotReverted || problem.rule == rule::kPodsNotUpdated || problem.cause == kPassedOn;
+  return problem.rule == rule::kNotReverted || problem.rule == rule::kPodsNotUpdated || problem.cause == kPassedOn ||
+         problem.cause == kTrace;
 }
 
 int GravityOf(const Finding& problem) {
   static const std::vector<std::set<std::string>> kRules = {
-      {rule::kDeletesForeign, rule::kChangesForeign, rule::kNeedlesslyDeleted, rule::kDeletedTooOften,
-       rule::kRegenerated},
+      {rule::kDeletesForeign, rule::kChangesForeign, rule::kSelectsForeign, rule::kNeedlesslyDeleted,
+       rule::kDeletedTooOften, rule::kRegenerated},
       {rule::kPanics, rule::kExits, rule::kHangs},
       {rule::kNeedlesslyReplaced, rule::kReplacedTooOften, rule::kTemplateChanged, rule::kNotReady,
        rule::kDoesNotRecover, rule::kMissing, rule::kResurrected, rule::kNeverDeleted, rule::kLacksPermission}};

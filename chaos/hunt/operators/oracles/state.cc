@@ -160,14 +160,22 @@ Finding WrongCount(const std::string& key, size_t expected, size_t actual) {
 }  // namespace
 
 std::string WithoutVariableParts(std::string_view text) {
+  constexpr size_t kShortest = 8;  // "10.0.0.1"
   std::string plain;
-  for (size_t at = 0; at < text.size();) {
-    const bool begins_word = at == 0 || std::isalnum(static_cast<unsigned char>(text[at - 1])) == 0;
-    const auto [length, replacement] = begins_word ? VariablePart(text.substr(at)) : std::pair(size_t{0}, "");
-    plain += length == 0 ? text.substr(at, 1) : replacement;
-    at += std::max<size_t>(length, 1);
+  size_t copied = 0;
+  // Large values, such as configuration files, make this the hunt's hottest loop.
+  const auto* bytes = reinterpret_cast<const unsigned char*>(text.data());
+  for (size_t at = 0, size = text.size(); at + kShortest <= size; ++at) {
+    const bool may_begin = std::isxdigit(bytes[at]) != 0 && std::isxdigit(bytes[at + 1]) != 0 &&
+                           (at == 0 || std::isalnum(bytes[at - 1]) == 0);
+    if (!may_begin) continue;
+    const auto [length, replacement] = VariablePart(text.substr(at));
+    if (length == 0) continue;
+    plain.append(text.substr(copied, at - copied)).append(replacement);
+    copied = at + length;
+    at = copied - 1;
   }
-  return plain;
+  return plain.append(text.substr(copied));
 }
 
 bool IsMadeByKubernetes(const Value& object) {

@@ -52,6 +52,8 @@ class BaselineJudge {
     if (records > 1) baseline_.reference.emplace(runs_);
     if (typical.trouble != Trouble::kNone) {
       baseline_.obstacle = reports::Sentence(typical.problems.front());
+      if (typical.trouble == Trouble::kUnfinished && !scenario_.name.empty())
+        baseline_.obstacle.insert(0, "in " + scenario_.MomentOf(typical.troubled_step) + ", ");
       baseline_.is_rejected = typical.trouble == Trouble::kInvalidSample;
     }
     if (baseline_.reference) CheckReaction();

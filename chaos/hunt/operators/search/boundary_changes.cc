@@ -4,6 +4,7 @@
 #include <limits>
 #include <set>
 
+#include "chaos/hunt/operators/search/typical_values.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -149,35 +150,6 @@ std::vector<Boundary> AllBoundaries(const Value& schema) {
   for (const api::Member& property : schema["properties"].members()) vary(property.key.text());
   if (schema["additionalProperties"].is_object()) vary(kMapKey);
   return boundaries;
-}
-
-// Whether this is the schema of a type of Kubernetes, which these fields identify.
-bool IsKubernetesType(const Value& schema) {
-  static const std::vector<std::vector<std::string_view>> kFields = {
-      {"containers", "restartPolicy", "nodeName"},
-      {"image", "livenessProbe", "terminationMessagePath"},
-      {"nodeAffinity", "podAffinity"},
-      {"effect", "tolerationSeconds"},
-      {"maxSkew", "topologyKey"},
-      {"emptyDir", "awsElasticBlockStore"},
-      {"mountPath", "mountPropagation"},
-      {"runAsUser", "seLinuxOptions"},
-      {"httpGet", "tcpSocket"},
-      {"postStart", "preStop"},
-      {"name", "value", "valueFrom"},
-      {"configMapRef", "secretRef", "prefix"},
-      {"matchExpressions", "matchLabels"},
-      {"accessModes", "volumeMode", "dataSource"},
-      {"clusterIP", "sessionAffinity"},
-      {"nameservers", "searches"},
-      {"key", "name", "optional"},
-      {"limits", "requests"},
-      {"hostnames", "ip"},
-      {"medium", "sizeLimit"},
-      {"backoffLimit", "completionMode"},
-      {"ingressClassName", "defaultBackend"}};
-  const auto has = [&](std::string_view name) { return schema["properties"].Has(name); };
-  return std::ranges::any_of(kFields, [&](const auto& fields) { return std::ranges::all_of(fields, has); });
 }
 
 bool IsInKubernetesType(std::string_view field, const Value& root) {

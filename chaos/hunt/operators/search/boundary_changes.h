@@ -19,8 +19,13 @@ struct BoundaryChange {
   bool is_empty = false;         // the new value is an empty list, map, object or string
   bool is_like_default = false;  // it is an empty list, map or string for an unset field
   bool is_embedded = false;      // the field lies inside a type of Kubernetes, such as a pod template
-  // The value turns a feature on or off, or comes from another sample.
+  // The value turns a feature on or off, is typical, or comes from another sample.
   bool is_promising = false;
+  bool is_typical = false;
+  bool is_like_kubernetes = false;  // the typical value is that of a field of Kubernetes
+  api::Value context = {};          // the specification to which the edit applies, if that is not the object's own
+  // For a setting of pods, the beginning that its field shares with the other settings of the same pods: "spec.proxy.".
+  std::string pod_group = {};
 };
 
 // `schema` is the openAPIV3Schema of the object's version. The metadata and the status stay. Some changes are invalid,

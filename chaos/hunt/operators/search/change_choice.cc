@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "chaos/hunt/operators/search/typical_changes.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/random.h"
 #include "reference/base/strings.h"
@@ -15,7 +16,7 @@ using api::Value;
 
 // A pod template has thousands of changes, which operators mostly pass on unread.
 constexpr int64_t kRankOfEmbedded = 1000;
-constexpr int64_t kLeadOfPromising = 3;
+constexpr int64_t kLeadOfPromising = 6;
 
 bool IsBelowAny(const ObjectChange& each, const std::vector<std::string>& fields) {
   return std::ranges::any_of(fields, [&](const std::string& field) { return IsAtOrBelow(each.change.field, field); });
@@ -50,17 +51,21 @@ std::vector<ObjectChange> ChangesOf(const Value& resources, const std::vector<Sa
       for (BoundaryChange& change : more) {
         // Samples often repeat a value.
         const std::string edit =
-            change.edit.Field() + " " + (change.is_promising ? api::ToJson(change.edit.value) : change.text);
+            change.edit.Field() + " " +
+            (change.is_promising && change.context.is_null() ? api::ToJson(change.edit.value) : change.text);
         const bool is_new = known.insert(edit).second || !selection.change.empty();
         if (known.insert(change.text).second && is_new) changes.push_back({object, name, std::move(change)});
       }
     };
+    std::vector<Value> others;
     for (const Sample& sample : samples) {
       for (const Value& other : sample.objects) {
-        if (other["kind"] == object["kind"] && other["apiVersion"] == object["apiVersion"])
-          add(ChangesToward(object, other, sample.name));
+        if (other["kind"] != object["kind"] || other["apiVersion"] != object["apiVersion"]) continue;
+        add(ChangesToward(object, other, sample.name));
+        others.push_back(other);
       }
     }
+    add(TypicalChangesOf(object, resource["schema"], others));
     add(BoundaryChangesOf(object, resource["schema"]));
     if (std::string_view wanted = selection.change;
         ConsumePrefix(wanted, name + " ") && !known.contains(std::string(wanted)))
@@ -85,8 +90,8 @@ Status CheckSelection(const std::vector<ObjectChange>& changes, const ChangeSele
                                        : "--change: these objects and CRDs have no such change");
 }
 
-// Switches and the values of other samples come first, then fields near the top and fields that the object sets. The
-// fields of one depth take turns.
+// Switches, typical values and the values of other samples come first, and among them fields near the top and fields
+// that the object sets. The fields of one depth take turns.
 std::vector<ObjectChange> SelectedChanges(std::vector<ObjectChange> changes, const ChangeSelection& selection,
                                           uint64_t seed) {
   std::erase_if(changes, [&](const ObjectChange& each) { return !IsSelected(each, selection); });
@@ -97,12 +102,19 @@ std::vector<ObjectChange> SelectedChanges(std::vector<ObjectChange> changes, con
   std::map<std::string, int64_t> turns;
   std::multimap<int64_t, ObjectChange> ranked;
   for (ObjectChange& each : changes) {
-    const int64_t depth = each.change.was_unset ? std::ranges::count(each.change.field, '.') : 0;
-    const int64_t turn = turns[each.name + " " + each.change.field]++;
+    const BoundaryChange& change = each.change;
+    const int64_t depth = change.was_unset || !change.context.is_null() ? std::ranges::count(change.field, '.') : 0;
+    const int64_t turn = turns[each.name + " " + change.field + (change.context.is_null() ? "" : " in context")]++;
     // A user sets the inner fields that a sample has as much as any other.
-    const bool is_deferred = each.change.is_embedded && (each.change.was_unset || turn > 0);
-    const int64_t rank = depth + 3 * turn + (is_deferred ? kRankOfEmbedded : 0);
-    ranked.emplace(rank - (each.change.is_promising ? kLeadOfPromising : 0), std::move(each));
+    const bool is_deferred = change.is_embedded && !change.is_typical && (change.was_unset || turn > 0);
+    // A switch in a list or an object that is unset has no valid neighbours.
+    const bool leads = change.is_promising && (change.is_typical || change.edit.Field() == change.field);
+    // Operators handle features and the settings of Kubernetes with code of their own, and pass most values on.
+    const bool is_passed_on = change.is_typical && !change.edit.value.is_bool() && change.edit.value.size() == 0 &&
+                              !change.is_like_kubernetes;
+    const int64_t rank = depth + 3 * turn + (is_deferred ? kRankOfEmbedded : 0) + (is_passed_on ? 1 : 0) -
+                         (change.is_like_kubernetes && !change.is_embedded ? 1 : 0);
+    ranked.emplace(rank - (leads ? kLeadOfPromising : 0), std::move(each));
   }
   changes.clear();
   for (auto& [rank, each] : ranked) changes.push_back(std::move(each));
@@ -113,8 +125,8 @@ bool AreIndependent(const ObjectChange& a, const ObjectChange& b) {
   const auto branch = [](const std::string& field) {
     return field.substr(0, field.find_first_of(".[", field.find('.') + 1));
   };
-  return a.name == b.name && !IsAtOrBelow(a.change.field, branch(b.change.field)) &&
-         !IsAtOrBelow(b.change.field, branch(a.change.field));
+  if (a.name != b.name || a.change.context != b.change.context) return false;
+  return !IsAtOrBelow(a.change.field, branch(b.change.field)) && !IsAtOrBelow(b.change.field, branch(a.change.field));
 }
 
 }  // namespace kp::chaos::operators

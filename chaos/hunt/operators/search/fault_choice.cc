@@ -15,10 +15,10 @@ using Kind = Step::Kind;
 constexpr int kFirstOfKind = 2;
 
 int RankOf(FaultKind fault) {
-  static const std::map<FaultKind, int> kRanks = {{FaultKind::kCrash, 0},        {FaultKind::kStaleReads, 0},
-                                                  {FaultKind::kMissedEvents, 0}, {FaultKind::kLostAnswer, 2},
-                                                  {FaultKind::kSlowWatch, 2},    {FaultKind::kConflict, 3},
-                                                  {FaultKind::kExpiredWatch, 5}, {FaultKind::kThrottle, 6}};
+  static const std::map<FaultKind, int> kRanks = {
+      {FaultKind::kCrash, 0},        {FaultKind::kStaleReads, 0}, {FaultKind::kMissedEvents, 0},
+      {FaultKind::kLostAnswer, 2},   {FaultKind::kSlowWatch, 2},  {FaultKind::kConflict, 3},
+      {FaultKind::kExpiredWatch, 5}, {FaultKind::kThrottle, 6},   {FaultKind::kServerError, 1}};
   return kRanks.at(fault);
 }
 
@@ -44,6 +44,7 @@ std::vector<TimedApiFault> FaultsOfStep(const Scenario& scenario, int number, co
     }
     if (ordinal > kFirstOfKind && ordinal < std::ranges::count(writes, target)) continue;
     add(FaultKind::kCrash);
+    add(FaultKind::kServerError);
     add(FaultKind::kLostAnswer);
     // Only an update must name the version that it replaces.
     if (target.starts_with("update-")) add(FaultKind::kConflict);
@@ -106,13 +107,26 @@ std::vector<RankedFault> DisturbancesFor(const Scenario& scenario, const RunReco
   };
   const Observation& created = run.steps[1].end;
   if (!has_real_containers && run.pods > 0) add(Disturbance::kSlowPods, 1, 2);
+  // A creation overlaps with a change or the deletion, and a change with its reversal.
+  for (int step = 1; step <= (scenario.purpose == Purpose::kNone ? 1 : 2) && !scenario.name.empty(); ++step) {
+    const bool has_next = scenario.purpose == Purpose::kNone ? std::ssize(run.steps) > std::ssize(scenario.steps)
+                                                             : std::ssize(run.steps) > step + 1;
+    if (has_next && !run.steps[static_cast<size_t>(step)].effective_writes.empty()) add(Disturbance::kOverlap, step, 1);
+  }
   if (scenario.purpose != Purpose::kNone) return ranked;
   if (created.had_job_pods) add(Disturbance::kFailJob, 1, 0);
   if (const int last = static_cast<int>(scenario.steps.size()); last < std::ssize(run.steps)) {
     add(Disturbance::kForegroundDeletion, last, 0);
     add(Disturbance::kOrphanDeletion, last, 2);
+    if (!has_real_containers && !created.running.empty()) add(Disturbance::kStuckPods, 1, 0);
   }
   if (scenario.name.ends_with(kCompletion)) return ranked;
+  add(Disturbance::kNeighbour, 1, 0);
+  add(Disturbance::kOtherNamespace, 1, 0);
+  const auto is_dependency = [&](const api::Value& object) {
+    return object != scenario.main() && object["kind"] != api::Value("Namespace");
+  };
+  if (std::ranges::any_of(scenario.steps[0].objects, is_dependency)) add(Disturbance::kLateDependencies, 1, 0);
   for (const auto& [key, objects] : created.state) {
     const std::string_view resource = ResourceOfKey(key);
     // Data and history cannot be made again.

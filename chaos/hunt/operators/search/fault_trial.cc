@@ -6,6 +6,7 @@
 #include "chaos/hunt/operators/oracles/purpose.h"
 #include "chaos/hunt/operators/oracles/signature.h"
 #include "chaos/hunt/operators/search/story.h"
+#include "chaos/hunt/operators/trials/bystanders.h"
 
 namespace kp::chaos::operators {
 namespace {
@@ -40,6 +41,10 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
     // Damage may be hidden until the next step. After that, a sample's run would only repeat the reference.
     const auto last = static_cast<size_t>(std::ranges::max(faults, {}, &TimedApiFault::step).step);
     if (!scenario_.name.empty() && !IsDisturbance()) plan.steps = std::min(plan.steps, last + 1);
+    if (HasCopy()) plan.steps = 1;
+    // The sample would otherwise be deleted in a state that the reference has not met.
+    if (plan_[0].disturbance == Disturbance::kOverlap && scenario_.purpose != Purpose::kNone)
+      plan.steps = std::min(plan.steps, last + 1);
     search_.Start(plan, [self = shared_from_this(), next](const RunRecord& run, Duration duration) {
       self->duration_ += duration;
       ((*self).*next)(run);
@@ -47,6 +52,9 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
   }
 
   bool IsDisturbance() const { return plan_[0].disturbance != Disturbance::kNone; }
+  bool HasCopy() const {
+    return plan_[0].disturbance == Disturbance::kNeighbour || plan_[0].disturbance == Disturbance::kOtherNamespace;
+  }
   int FirstStep() const { return std::ranges::min(plan_, {}, &TimedApiFault::step).step; }
 
   void Finish(End end, std::string note = "") { search_.Record({name_, end, std::move(note), duration_}, hindrance_); }
@@ -83,7 +91,7 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
     if (finding_.problems.empty()) return Finish(End::kPassed);
     finding_.plan = plan_;
     // A disturbance after the work of a step has no counterpart in the run without it.
-    const bool is_comparable = !IsDisturbance() || plan_[0].target.empty();
+    const bool is_comparable = !IsDisturbance() || (plan_[0].target.empty() && !HasCopy());
     finding_.story =
         StoryOf(run, is_comparable ? &baseline_->reference->run() : nullptr, FirstStep(), run.troubled_step);
     suspected_ = finding_.problems;
@@ -145,6 +153,9 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
     const std::string step = "step " + std::to_string(fault.step);
     if (fault.step >= std::ssize(run.steps))
       return run.unfired.front() + " cannot occur, because " + step + " fails without it";
+    if (HasCopy()) return run.unfired.front() + " did not fire, because the copy is rejected or ignored";
+    if (plan_[0].disturbance == Disturbance::kLateDependencies)
+      return run.unfired.front() + " did not fire, because the sample is rejected without the other objects";
     if (IsDisturbance()) return run.unfired.front() + " did not fire, because it met no such object in " + step;
     if (fault.target == kAtRest) return run.unfired.front() + " did not fire, because the operator reads from no cache";
     if (!fault.target.empty()) return run.unfired.front() + " did not fire, because there was no such write in " + step;
@@ -219,12 +230,16 @@ void TryBystanders(OperatorSearch& search, const std::shared_ptr<Baseline>& base
   const api::Value& main = baseline->resources[baseline->resources.size() - 1]["object"];
   plan.bystanders = BystandersOf(baseline->created, main["metadata"]["name"].str());
   if (plan.bystanders.empty()) return;
-  // The proxy has seen the write, so the finding needs no repetition.
+  // The proxy has seen the write, and the log has the panic, so the finding needs no repetition.
   search.Start(plan, [&search, baseline](const RunRecord& run, Duration) {
     if (run.trouble == Trouble::kNone) return;
     const Finding& first = run.problems.front();
-    if (first.rule == rule::kDeletesForeign || first.rule == rule::kChangesForeign) {
-      search.Report(ReproducerAt(baseline->scenario, run.troubled_step, run.problems));
+    const bool panics =
+        run.trouble == Trouble::kPanic && NewQuestion(baseline->reference->run().unscripted, run.unscripted).empty();
+    if (first.rule == rule::kDeletesForeign || first.rule == rule::kChangesForeign || panics) {
+      Findings problems = search.Unaccepted(run.problems, baseline->scenario.MomentOf(run.troubled_step));
+      if (panics && !problems.empty()) problems[0].message.insert(0, "beside objects of another owner, ");
+      if (!problems.empty()) search.Report(ReproducerAt(baseline->scenario, run.troubled_step, problems));
     } else {
       search.campaign().claim().Limit("the run beside objects of another owner has no verdict: " +
                                       reports::Sentence(first));

@@ -6,6 +6,8 @@
 #include "chaos/hunt/operators/oracles/signature.h"
 #include "chaos/hunt/operators/search/baseline.h"
 #include "chaos/hunt/operators/search/story.h"
+#include "chaos/hunt/operators/trials/referents.h"
+#include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::operators {
@@ -16,9 +18,11 @@ using search::End;
 constexpr size_t kMostExperimentsOfRun = 12;
 constexpr size_t kMostChangesTogether = 4;
 constexpr size_t kLookahead = 30;
+constexpr ptrdiff_t kContextLookahead = 100;
 // A field's changes are made alone, and compared with a new object, until one has had an effect or so many were valid.
 constexpr int kMostProbes = 2;
 constexpr int kRepetitions = 2;
+constexpr char kUnreachable[] = "the object did not become healthy with its feature turned on";
 constexpr char kFieldsFile[] = "fields-without-effect.txt";
 
 std::string FieldOf(const ObjectChange& change) { return change.object["kind"].str() + " " + change.change.field; }
@@ -26,12 +30,18 @@ std::string FieldOf(const ObjectChange& change) { return change.object["kind"].s
 // Whether the API server refuses the operator's write because of the very value that the change has set.
 // text of: the API server
 bool IsPassedOn(const ObjectChange& change, const Finding& problem) {
-  if (problem.rule != rule::kRefusedWrite || change.change.is_promising) return false;
+  if (problem.rule != rule::kRefusedWrite) return false;
+  const auto names = [&](const std::string& text) { return problem.message.find(text) != std::string::npos; };
+  // A typical value is a guess, unless Kubernetes has a field of that name.
+  if (change.change.is_typical && !change.change.is_like_kubernetes) {
+    const std::string value = api::ToJson(change.change.edit.value);
+    return names("value: " + value) || names("value: \"" + std::string(kTypical) + "\"") || names("Required value");
+  }
+  if (change.change.is_promising) return false;
   const std::string label = change.change.text.substr(change.change.text.find(": ") + 2);
   const std::string shown = label.ends_with(" non-ASCII characters") ? "\"éé"
                             : label.ends_with(" characters")         ? "\"aa"
                                                                      : label;
-  const auto names = [&](const std::string& text) { return problem.message.find(text) != std::string::npos; };
   return names("value: " + shown) || names("value: \"" + shown + "\"") ||
          (change.change.is_empty && names("Required value")) || (label.ends_with(" characters") && names("Too long"));
 }
@@ -41,7 +51,8 @@ struct Subject {
   std::shared_ptr<Baseline> baseline;
   std::vector<ObjectChange> changes;
   std::list<const ObjectChange*> waiting;
-  int barren_runs = 0;  // in a row, that did not get to any change
+  std::vector<api::Value> unreachable;  // contexts
+  int barren_runs = 0;                  // in a row, that did not get to any change
 };
 
 struct FieldRecord {
@@ -49,6 +60,12 @@ struct FieldRecord {
   bool had_value = false;  // other than an empty one
   bool has_effect = false;
   bool has_finding = false;
+};
+
+// The settings of the same pods. One without an effect is a finding only once another has shown that the pods exist.
+struct PodGroup {
+  bool has_pods = false;
+  std::map<std::string, std::function<void()>> waiting;  // the confirmations, by their changes
 };
 
 class ChangeSearch {
@@ -117,7 +134,7 @@ class ChangeSearch {
 
   bool IsProbed(const ObjectChange& change) {
     const FieldRecord& field = fields_[FieldOf(change)];
-    return field.has_effect || field.probes >= kMostProbes;
+    return !change.change.is_typical && (field.has_effect || field.probes >= kMostProbes);
   }
 
   ChangeExperiment TakeExperiment(Subject& subject) {
@@ -125,7 +142,7 @@ class ChangeSearch {
     subject.waiting.pop_front();
     ChangeExperiment experiment{{first}, !IsProbed(*first)};
     const auto can_join = [this](const ObjectChange* each) {
-      return !alone_.contains(each) && (IsProbed(*each) || each->change.is_embedded) &&
+      return !alone_.contains(each) && !each->change.is_typical && (IsProbed(*each) || each->change.is_embedded) &&
              !fields_[FieldOf(*each)].has_finding;
     };
     auto next = subject.waiting.begin();
@@ -140,26 +157,38 @@ class ChangeSearch {
     return experiment;
   }
 
+  // Each other context costs a new object.
+  static void PreferContextOf(const ObjectChange& last, Subject& subject) {
+    const auto end = std::ranges::next(subject.waiting.begin(), kContextLookahead, subject.waiting.end());
+    const auto same = std::find_if(subject.waiting.begin(), end, [&](const ObjectChange* each) {
+      return each->change.context == last.change.context;
+    });
+    if (same != end) subject.waiting.splice(subject.waiting.begin(), subject.waiting, same);
+  }
+
   void BeginNext() {
     // One change is applied even if the start has used up the time.
     if (open_baselines_ > 0 || (!campaign_.budget().Remains() && (has_applied_ || open_runs_ > 0))) return;
     const auto has_work = [](const Subject& each) { return !each.waiting.empty(); };
     if (std::ranges::none_of(subjects_, has_work)) return;
-    // The subjects take turns, but embedded types wait for the own fields of all.
+    // The subjects take turns, but boundary values wait for the promising changes of all.
     const auto subject = std::ranges::min_element(subjects_, {}, [](const Subject& each) {
-      return each.waiting.empty() ? 2 : each.waiting.front()->change.is_embedded ? 1 : 0;
+      return each.waiting.empty() ? 2 : each.waiting.front()->change.is_promising ? 0 : 1;
     });
     subjects_.splice(subjects_.end(), subjects_, subject);
     // A short list is spread over several clusters.
     const size_t most = std::clamp<size_t>(subject->waiting.size() / kMostChangesTogether, 1, kMostExperimentsOfRun);
     std::vector<ChangeExperiment> experiments;
     while (!subject->waiting.empty() && experiments.size() < most) {
+      if (!experiments.empty()) PreferContextOf(*experiments.back().changes[0], *subject);
       const ObjectChange& next = *subject->waiting.front();
-      if (!fields_[FieldOf(next)].has_finding) {
+      const bool is_unreachable = std::ranges::count(subject->unreachable, next.change.context) > 0;
+      if (!fields_[FieldOf(next)].has_finding && !is_unreachable) {
         experiments.push_back(TakeExperiment(*subject));
         continue;
       }
-      search_.Record({next.text(), End::kSkipped, "its field has a finding"});
+      search_.Record({next.text(), End::kSkipped, is_unreachable ? kUnreachable : "its field has a finding"});
+      unreached_ += is_unreachable ? 1 : 0;
       subject->waiting.pop_front();
     }
     if (experiments.empty()) return BeginNext();
@@ -211,8 +240,7 @@ class ChangeSearch {
     subject.waiting.splice(subject.waiting.begin(), again);
   }
 
-  void Judge(const Subject& subject, const ChangeExperiment& experiment, const ChangeOutcome& outcome,
-             Duration duration) {
+  void Judge(Subject& subject, const ChangeExperiment& experiment, const ChangeOutcome& outcome, Duration duration) {
     const ObjectChange& change = *experiment.changes[0];
     const std::string name = change.text();
     if (outcome.end == ChangeEnd::kInvalid && outcome.declined && !selection_.change.empty()) {
@@ -220,17 +248,31 @@ class ChangeSearch {
       return search_.Record({name, End::kPassed, "", duration});
     }
     if (outcome.end == ChangeEnd::kInvalid) return search_.Record({name, End::kRejected, "", duration});
+    if (outcome.end == ChangeEnd::kUnreachable) {
+      subject.unreachable.push_back(change.change.context);
+      ++unreached_;
+      return search_.Record({name, End::kSkipped, kUnreachable, duration});
+    }
     has_applied_ = true;
     FieldRecord& field = fields_[FieldOf(change)];
     field.probes += experiment.with_creation ? 1 : 0;
     field.had_value = field.had_value || !change.change.is_empty;
-    field.has_effect = field.has_effect || outcome.had_effect || outcome.failed();
+    const bool is_idle = outcome.failed() && outcome.problems[0].rule == rule::kNoEffect;
+    field.has_effect = field.has_effect || outcome.had_effect || (outcome.failed() && !is_idle);
+    PodGroup& group = groups_[change.object["kind"].str() + " " + change.change.pod_group];
+    if (!change.change.pod_group.empty() && outcome.had_effect && !outcome.declined) {
+      group.has_pods = true;
+      for (const auto& [idle, confirm] : std::exchange(group.waiting, {})) confirm();
+    }
     const Reproducer finding{
         .scenario = subject.baseline->scenario.name,
         .change = name,
         .problems = Classified(change, outcome.failed() ? search_.Unaccepted(outcome.problems, "") : Findings()),
         .story = StoryOf(outcome.log, outcome.errors)};
-    if (!finding.problems.empty()) return Confirm(subject, experiment, finding, duration);
+    const auto confirm = [=, this, &subject] { Confirm(subject, experiment, finding, duration); };
+    if (!finding.problems.empty() && is_idle && !group.has_pods && selection_.change.empty())
+      return void(group.waiting.emplace(name, confirm));
+    if (!finding.problems.empty()) return confirm();
     if (outcome.end == ChangeEnd::kBusy) return Undecided(name, reports::Sentence(outcome.problems.front()), duration);
     if (outcome.reacted || outcome.failed()) return search_.Record({name, End::kPassed, "", duration});
     search_.Record({name, End::kNoEffect, "the operator wrote nothing after the change", duration});
@@ -295,6 +337,14 @@ class ChangeSearch {
   }
 
   void Conclude() {
+    for (const auto& [prefix, group] : groups_) {
+      for (const auto& [name, confirm] : group.waiting)
+        search_.Record({name, End::kNoEffect, "the sample has no pods that the field is about"});
+    }
+    if (unreached_ > 0) {
+      campaign_.LimitOwnTrials(std::to_string(unreached_) + (unreached_ == 1 ? " change was" : " changes were") +
+                               " skipped, because " + kUnreachable + "; a sample with that feature helps");
+    }
     std::vector<std::string> idle;
     for (const auto& [name, field] : fields_) {
       const auto has_effect = [&name = name](const auto& other) {
@@ -324,7 +374,9 @@ class ChangeSearch {
   std::map<std::string, std::list<const Sample*>> samples_;  // that are left, by kind
   std::list<Subject> subjects_;
   std::map<std::string, FieldRecord> fields_;
+  std::map<std::string, PodGroup> groups_;
   std::set<const ObjectChange*> alone_;
+  int unreached_ = 0;  // changes whose context was unreachable
   std::string obstacle_;
   int open_baselines_ = 0;
   int open_runs_ = 0;

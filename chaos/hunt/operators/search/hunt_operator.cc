@@ -26,8 +26,9 @@ constexpr int kRankOfSample = 1;
 constexpr int kRankOfChanges = 1;
 constexpr int kRankOfBystanders = 2;
 constexpr int kPenalty = 8;
-// A scenario takes three long runs, so each that is under way defers the others.
-constexpr int kRankOfWaiting = 2;
+// A scenario begins with three long runs that mostly wait, so several can be under way. Each defers the others.
+constexpr int kScenariosPerCore = 2;
+constexpr int kRankOfWaiting = 1;
 
 class FaultSearch {
  public:
@@ -51,7 +52,7 @@ class FaultSearch {
           OnBaseline(nullptr, baseline);
         };
         const bool wants_completion =
-            hunt_.scenario == scenario.name + kCompletion || (!faults_.plan && !SelectsChange(sample));
+            hunt_.scenario == scenario.name + kCompletion || (!IsReplay() && !SelectsChange(sample));
         LearnBaseline(search_, scenario, std::bind_front(&FaultSearch::OnBaseline, this, &sample),
                       wants_completion ? BaselineDone(on_completion) : nullptr);
       });
@@ -79,12 +80,15 @@ class FaultSearch {
     // The first scenario is examined in any case.
     if (!campaign_.budget().Remains() && (!begun_.empty() || hunt_.samples.empty())) return false;
     if (offered_.empty()) return BeginCombination(), false;
-    const auto next = std::ranges::min_element(offered_, {}, [this](const Work& work) {
+    const int under_way = scenarios_ - static_cast<int>(examined_.size());
+    const bool is_full = under_way >= kScenariosPerCore * cli::Cores();
+    const auto next = std::ranges::min_element(offered_, {}, [&](const Work& work) {
+      if (work.is_scenario && is_full) return INT32_MAX;
       const auto earlier = begun_.find(work.kind);
-      return work.rank + (work.is_scenario ? kRankOfWaiting * (scenarios_ - static_cast<int>(examined_.size())) : 0) +
+      return work.rank + (work.is_scenario ? kRankOfWaiting * under_way : 0) +
              (earlier == begun_.end() ? 0 : kPenalty * earlier->second);
     });
-    if (next->is_scenario && scenarios_ - std::ssize(examined_) >= cli::Cores()) return false;
+    if (next->is_scenario && is_full) return false;
     const Work work = *next;
     offered_.erase(next);
     ++begun_[work.kind];
@@ -92,6 +96,9 @@ class FaultSearch {
     work.begin();
     return true;
   }
+
+  // A plan without faults and without a scenario runs all scenarios.
+  bool IsReplay() const { return faults_.plan && (!hunt_.scenario.empty() || hunt_.samples.empty()); }
 
   bool SelectsChange(const Sample& sample) const {
     return !hunt_.scenario.empty() && hunt_.scenario != sample.name && hunt_.scenario != sample.name + kCompletion;
@@ -147,13 +154,16 @@ class FaultSearch {
     const Scenario& scenario = baseline->scenario;
     if (!Fits(scenario)) return;
     const std::string name = TrialName(scenario, *faults_.plan) + (faults_.plan->empty() ? "none" : "");
-    campaign_.Plan({name});
+    planned_.push_back(name);
+    campaign_.Plan(planned_);
+    if (campaign_.EndOf(name)) return;
     if (!faults_.plan->empty()) return TryFaults(search_, baseline, *faults_.plan, true);
     if (is_first) TryBystanders(search_, baseline);
     if (scenario.purpose != Purpose::kNone && baseline->usable_steps() >= 2) CompareWithNewObject(search_, baseline);
     // A change that is rejected now can no longer do harm.
     const bool has_passed = baseline->is_complete() || baseline->is_rejected;
     const End end = baseline->has_finding ? End::kFailed : has_passed ? End::kPassed : End::kUndecided;
+    if (end == End::kUndecided && IsReplay()) campaign_.claim().Doubt(baseline->obstacle);
     search_.Record({name, end, end == End::kUndecided ? baseline->obstacle : "", baseline->duration});
   }
 
@@ -173,8 +183,7 @@ class FaultSearch {
   void OfferChanges(const Sample& sample, const Baseline& baseline) {
     const api::Value& main = baseline.resources[baseline.resources.size() - 1];
     for (Scenario& scenario : ChangeScenarios(sample, main["object"], main["schema"])) {
-      if (SelectsChange(sample) ? scenario.name != hunt_.scenario
-                                : faults_.plan || hunt_.scenario.ends_with(kCompletion))
+      if (SelectsChange(sample) ? scenario.name != hunt_.scenario : IsReplay() || hunt_.scenario.ends_with(kCompletion))
         continue;
       scenario.job_pods = baseline.scenario.job_pods;
       Offer(kRankOfChanges, sample.kind + scenario.name.substr(sample.name.size()), true, [this, scenario] {
@@ -245,7 +254,7 @@ class FaultSearch {
         std::ranges::find_if(examined_, [](const auto& each) { return each->reference && !each->unmet.empty(); });
     if (stuck != examined_.end() && std::ranges::none_of(examined_, is_met))
       campaign_.claim().Doubt(DoubtAbout(**stuck));
-    if (hunt_.samples.empty() || faults_.plan || hunt_.scenario.find(':') != std::string::npos) return;
+    if (hunt_.samples.empty() || IsReplay() || hunt_.scenario.find(':') != std::string::npos) return;
     if (const std::vector<std::string> reached = life_cycle_.Reached(); !reached.empty()) {
       search_.Say("without faults, the operator got through: " + Join(reached, ", "));
       for (const std::string& missed : life_cycle_.Missed()) campaign_.claim().Limit(missed);

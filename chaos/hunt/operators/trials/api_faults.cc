@@ -19,7 +19,13 @@ constexpr DisturbanceInfo kDisturbances[] = {
     {Disturbance::kSlowPods, "slow-pods", "", "pods start and become ready late, in a random order"},
     {Disturbance::kFailJob, "fail-job", "", "the first Job fails"},
     {Disturbance::kForegroundDeletion, "foreground-deletion", "", "the sample is deleted in the foreground"},
-    {Disturbance::kOrphanDeletion, "orphan-deletion", "", "the sample is deleted, and its dependents are orphaned"}};
+    {Disturbance::kOrphanDeletion, "orphan-deletion", "", "the sample is deleted, and its dependents are orphaned"},
+    {Disturbance::kStuckPods, "stuck-pods", "", "no pod becomes ready before the sample is deleted"},
+    {Disturbance::kLateDependencies, "late-dependencies", "", "the sample is created before the objects that it needs"},
+    {Disturbance::kNeighbour, "neighbour", "", "a copy of the sample is created beside it, and deleted"},
+    {Disturbance::kOtherNamespace, "other-namespace", "",
+     "a copy of the sample is created in another namespace, which is then deleted"},
+    {Disturbance::kOverlap, "overlap", "", "the next step begins when the operator is halfway through this one"}};
 
 const DisturbanceInfo& InfoOf(Disturbance disturbance) { return kDisturbances[static_cast<size_t>(disturbance) - 1]; }
 

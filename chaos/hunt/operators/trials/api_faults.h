@@ -27,6 +27,11 @@ enum class Disturbance : unsigned char {
   kFailJob,
   kForegroundDeletion,
   kOrphanDeletion,
+  kStuckPods,
+  kLateDependencies,
+  kNeighbour,
+  kOtherNamespace,
+  kOverlap,
 };
 
 struct DisturbanceInfo {

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "chaos/hunt/operators/oracles/health.h"
 #include "chaos/hunt/operators/shipped/installation.h"
+#include "chaos/hunt/operators/trials/referents.h"
+#include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::operators {
@@ -21,7 +24,7 @@ bool MayOutlastItsUndoing(const ObjectChange* each) {
   return each->change.was_unset && Lower(each->change.field).ends_with("replicas");
 }
 
-// The top-level fields of `to` that differ from those of `from`.
+// The top-level fields, the labels and the annotations of `to` that differ from those of `from`, by their paths.
 Value ChangedFields(const Value& from, const Value& to) {
   std::vector<api::Member> fields;
   for (const Value* object : {&from, &to}) {
@@ -30,7 +33,35 @@ Value ChangedFields(const Value& from, const Value& to) {
         fields.push_back({name, to.Get(name)});
     }
   }
+  for (const std::string name : {"labels", "annotations"}) {
+    if (from["metadata"][name] != to["metadata"][name])
+      fields.push_back({std::string_view("metadata/" + name), to["metadata"][name]});
+  }
   return Value::Object(std::move(fields));
+}
+
+// The custom resource as the changes find it.
+Value BaseOf(const ObjectChange& change) {
+  return change.change.context.is_null() ? change.object : change.object.With("spec", change.change.context);
+}
+
+// The text of a typical change does not have its value.
+std::string Shown(const ObjectChange& each) {
+  const BoundaryChange& change = each.change;
+  std::string text = "** " + change.edit.Field() + ": " + api::ToJson(change.edit.value);
+  for (const auto& [name, value] : change.context.members()) {
+    if (value != each.object["spec"].Get(name))
+      text += ", beginning with spec." + std::string(name.text()) + ": " + api::ToJson(value);
+  }
+  return text + " **";
+}
+
+ChangeEnd EndOf(Trouble trouble) {
+  static const std::map<Trouble, ChangeEnd> kEnds = {
+      {Trouble::kNone, ChangeEnd::kConverged},    {Trouble::kPanic, ChangeEnd::kCrashed},
+      {Trouble::kExit, ChangeEnd::kCrashed},      {Trouble::kRefused, ChangeEnd::kRefused},
+      {Trouble::kRestless, ChangeEnd::kRestless}, {Trouble::kDifferent, ChangeEnd::kNotUndone}};
+  return kEnds.contains(trouble) ? kEnds.at(trouble) : ChangeEnd::kBusy;
 }
 
 bool IsSameResource(const Value& a, const Value& b) {
@@ -52,15 +83,17 @@ class ChangeTrial {
     cluster_.place().StopGrowing();  // so that a change can make a pod unschedulable
     at_start_ = record.run.steps[0].end;
     if (plan_.is_careful) Settle();  // late work must not be attributed to the change
-    before_ = Seen();
+    plain_ = before_ = Seen();
     for (const ChangeExperiment& experiment : plan_.experiments) {
       if (!record.outcomes.empty() && !plan_.goes_on()) return;
-      if (std::exchange(is_dirty_, false) && !Restore()) return;
       std::vector<const ObjectChange*> valid = experiment.changes;
-      log_.clear();
-      ChangeOutcome outcome = Try(valid, experiment.with_creation);
+      const std::optional<ChangeOutcome> prepared = Prepare(*valid.front());
+      if (!prepared) return;
+      ChangeOutcome outcome = prepared->end == ChangeEnd::kConverged ? Try(valid, experiment.with_creation) : *prepared;
       if (outcome.failed()) std::tie(outcome.log, outcome.errors) = std::pair(log_, cluster_.step().errors);
-      const bool has_crashed = outcome.end == ChangeEnd::kCrashed;
+      // An informer that may not list its kind blocks the operator.
+      const bool has_crashed = outcome.end == ChangeEnd::kCrashed ||
+                               (outcome.failed() && outcome.problems[0].rule == rule::kLacksPermission);
       const std::string question = NewQuestion(record.run.steps.back().end, cluster_.step().end);
       // Only a run with a single experiment knows which change has led to the question.
       if (plan_.is_careful && outcome.failed() && !question.empty())
@@ -95,6 +128,7 @@ class ChangeTrial {
     const bool is_careful = plan_.is_careful;
     const Duration timer = LongestPause() > kShortestTimer ? LongestPause() : 0s;
     const Duration long_rest = is_careful ? patience_ / 2 : std::max(kQuickLongRest, LongestPause());
+    const Counts denied = cluster_.api().denied_permissions();
     const Ending ending =
         cluster_.Await({.rest = std::max(is_careful ? std::min(kCarefulRest, patience_ / 3) : kQuickRest + further_rest,
                                          timer + timer / 4),
@@ -105,12 +139,87 @@ class ChangeTrial {
                         .most_exits = 1,
                         .problems = std::move(problems)});
     log_.insert(log_.end(), cluster_.step().log.begin(), cluster_.step().log.end());
-    static const std::map<Trouble, ChangeEnd> kEnds = {
-        {Trouble::kNone, ChangeEnd::kConverged},    {Trouble::kPanic, ChangeEnd::kCrashed},
-        {Trouble::kExit, ChangeEnd::kCrashed},      {Trouble::kRefused, ChangeEnd::kRefused},
-        {Trouble::kRestless, ChangeEnd::kRestless}, {Trouble::kDifferent, ChangeEnd::kNotUndone}};
-    return {kEnds.contains(ending.trouble) ? kEnds.at(ending.trouble) : ChangeEnd::kBusy, ending.problems,
-            !cluster_.api().writes().empty()};
+    const bool has_crashed = ending.trouble == Trouble::kPanic || ending.trouble == Trouble::kExit;
+    if (Findings missing = NewlyDenied(denied); !missing.empty() && !has_crashed)
+      return {ChangeEnd::kRefused, std::move(missing), true};
+    return {EndOf(ending.trouble), ending.problems, !cluster_.api().writes().empty()};
+  }
+
+  // An operator may ask once whether it has a permission, so a single denial is only a suspicion.
+  Findings NewlyDenied(const Counts& before) const {
+    Counts denied = cluster_.api().denied_permissions();
+    std::erase_if(denied, [&](const auto& each) { return before.contains(each.first) || names_namespace_; });
+    return MissingPermissions(denied, plan_.is_careful ? kRepeatedDenials : 1);
+  }
+
+  // For a new object, which takes as long as the creation without faults.
+  ChangeOutcome SettleNew(const std::string& what) {
+    ChangeOutcome outcome = Settle(nullptr, std::min(LongestPause(), kCarefulRest));
+    if (outcome.failed()) outcome.problems[0].message.insert(0, "for a new object " + what + ", ");
+    return outcome;
+  }
+
+  // Brings the objects into the state that the change begins with. Returns nothing if the cluster is of no more use.
+  std::optional<ChangeOutcome> Prepare(const ObjectChange& next) {
+    const Value& context = next.change.context;
+    log_.clear();
+    names_namespace_ = Lower(next.change.field).contains("namespace");
+    if (!context.is_null() && context == unreachable_) return ChangeOutcome{ChangeEnd::kUnreachable};
+    if (!is_dirty_ && context == context_) return ChangeOutcome();
+    context_ = context;
+    is_dirty_ = true;
+    if (Remove().end != ChangeEnd::kConverged) return std::nullopt;
+    log_.clear();
+    const bool exists = CreateAs(next.object, BaseOf(next), "the feature turned on");
+    ChangeOutcome outcome{ChangeEnd::kUnreachable};
+    if (exists)
+      outcome =
+          context.is_null() ? Settle(std::bind_front(&ChangeTrial::Unusual, this)) : SettleNew("with its feature");
+    if (context.is_null() && outcome.end != ChangeEnd::kConverged) return std::nullopt;
+    if (outcome.end == ChangeEnd::kCrashed) return outcome;
+    before_ = Seen();
+    const bool is_healthy = outcome.end == ChangeEnd::kConverged && !ReportsProblem(plain_, before_) &&
+                            before_.unready.size() <= plain_.unready.size() && !IsStunted(before_, plain_);
+    if (!context.is_null() && !is_healthy) return unreachable_ = context, ChangeOutcome{ChangeEnd::kUnreachable};
+    is_dirty_ = false;
+    log_.clear();
+    return ChangeOutcome();
+  }
+
+  // The differences from the state that the changes begin with.
+  Findings Unusual(const Observation& seen) const {
+    const Observation general = reference_.General(seen);
+    return context_.is_null() ? reference_.WrongState(plan_.base.steps, general)
+                              : Differences(before_.state, general.state, reference_.mask());
+  }
+
+  void NoteWhetherRestored(const ChangeOutcome& undone) {
+    is_dirty_ = undone.end != ChangeEnd::kConverged || Seen().unready.size() > before_.unready.size() ||
+                !Unusual(cluster_.step().end).empty();
+  }
+
+  // A value that keeps the operator from creating anything is invalid, and an existing object rightly ignores it.
+  // The same goes for one that pauses it.
+  bool IsStunted(const Observation& fresh, const Observation& existing) const {
+    const bool has_fewer_pods = cluster_.place().mirror().Pods().first < reference_.run().pods;
+    if (fresh.state.size() < existing.state.size() && has_fewer_pods) return true;
+    const auto of_others = [&](const StepRecord& step) {
+      return std::ranges::count_if(step.effective_writes, [&](const std::string& write) {
+        return std::ranges::none_of(
+            fresh.given, [&](const std::string& key) { return write.contains("-" + std::string(ResourceOfKey(key))); });
+      });
+    };
+    return 2 * of_others(cluster_.step()) <= of_others(reference_.run().steps[1]) && fresh.given.size() == 1;
+  }
+
+  void ProvideReferents(const Value& object) {
+    HuntCluster& place = cluster_.place();
+    for (const Value& referent :
+         ReferentsOf(object["spec"], object["metadata"]["namespace"].str(), place.env().Wall())) {
+      // If it cannot be created, the operator meets a missing object, which it has to cope with too.
+      if (place.world().Get(referent).is_null() && place.world().Apply(referent).ok())
+        place.mirror().NoteInstalled(place.world().Get(referent));
+    }
   }
 
   // Removes the changes that a dry run rejects or ignores. Returns the object with the others.
@@ -118,6 +227,7 @@ class ChangeTrial {
     Value wanted = original;
     std::erase_if(changes, [&](const ObjectChange* each) {
       const Value candidate = each->change.edit.ApplyTo(wanted);
+      ProvideReferents(candidate);
       const auto preview = cluster_.Replace(original, ChangedFields(original, candidate), {.dry_run = true});
       if (preview.status().code() == Code::kInvalidArgument) rejected_.insert(each);
       if (!preview.ok() || ChangedFields(wanted, *preview).empty()) return true;
@@ -133,6 +243,7 @@ class ChangeTrial {
     const std::vector<const ObjectChange*> all = changes;
     const Value wanted = Validated(original, changes);
     BeginStep("the change is made");
+    if (first.change.is_typical && all.size() == 1) log_.push_back(Shown(first));
     // The dry run has reached the operator's webhook.
     if (cluster_.HasCrashed()) return changes = all, Settle();
     if (changes.empty() || !cluster_.Replace(original, ChangedFields(original, wanted), {}).ok())
@@ -143,7 +254,8 @@ class ChangeTrial {
     outcome.declined = ReportsProblem(before_, changed);
     outcome.had_effect = HasEffect(changed);
     // An invalid value in a type of Kubernetes is the user's mistake, and the API server names it.
-    if (outcome.end == ChangeEnd::kRefused && changes.size() == 1 && first.change.is_embedded)
+    if (outcome.end == ChangeEnd::kRefused && changes.size() == 1 && first.change.is_embedded &&
+        !first.change.is_typical && outcome.problems[0].rule == rule::kRefusedWrite)
       outcome = {.reacted = true, .had_effect = true, .declined = true};
     if (outcome.end != ChangeEnd::kConverged) return outcome;
     BeginStep("the change is undone");
@@ -154,18 +266,15 @@ class ChangeTrial {
       undone.reacted = outcome.reacted;
       if (undone.end != ChangeEnd::kConverged) return undone;
     }
-    return with_creation && !outcome.declined ? Create(changes, changed, outcome) : outcome;
+    // By convention, a change of the metadata alone need not wake an operator.
+    const bool is_compared = with_creation && !outcome.declined && !first.change.field.starts_with("metadata");
+    return is_compared ? Create(changes, changed, outcome) : outcome;
   }
 
   bool HasEffect(const Observation& changed) const {
-    const auto outside_of_spec = [&](State state) {
-      for (const std::string& key : changed.given) {
-        for (Fields& fields : state[key])
-          std::erase_if(fields, [](const auto& each) { return each.first.starts_with("spec"); });
-      }
-      return state;
-    };
-    return outside_of_spec(changed.state) != outside_of_spec(before_.state);
+    return std::ranges::any_of(Differences(before_.state, changed.state, reference_.mask()), [&](const Finding& each) {
+      return !changed.given.contains(each.object) || each.field.starts_with("status");
+    });
   }
 
   ChangeOutcome Undo(const Observation& changed, bool may_outlast) {
@@ -187,44 +296,84 @@ class ChangeTrial {
     if (outcome.end == ChangeEnd::kConverged) lasting(cluster_.step().end, &accepted_);
     for (Finding& problem : outcome.problems)
       problem.message = "after the change is undone, " + reports::Sentence(problem);
-    const Observation undone = Seen();
-    is_dirty_ = outcome.end != ChangeEnd::kConverged || undone.unready.size() > before_.unready.size() ||
-                !reference_.WrongState(plan_.base.steps, undone).empty();
+    NoteWhetherRestored(outcome);
     return outcome;
   }
 
   ChangeOutcome Create(const std::vector<const ObjectChange*>& changes, const Observation& changed,
                        ChangeOutcome outcome) {
-    is_dirty_ = true;
-    if (!Recreate(changes)) return outcome;
-    ChangeOutcome created = Settle(nullptr, std::min(LongestPause(), kCarefulRest));
-    const Observation fresh = Seen();
-    outcome.had_effect =
-        outcome.had_effect || !IgnoredEffects(before_.state, before_.state, fresh.state, reference_.mask()).empty();
-    if (created.end == ChangeEnd::kCrashed || created.end == ChangeEnd::kRestless) {
-      created.problems[0].message.insert(0, "for a new object with the change, ");
-      return created;
-    }
-    if (created.end != ChangeEnd::kConverged || ReportsProblem(before_, fresh)) return outcome;
-    // A value that keeps the operator from creating anything is invalid, and an existing object rightly ignores it.
-    // The same goes for one that pauses it.
-    const bool has_fewer_pods = cluster_.place().mirror().Pods().first < reference_.run().pods;
-    if (fresh.state.size() < changed.state.size() && has_fewer_pods) return outcome;
-    const std::string own = cluster_.place().world().RefTo(changes[0]->object)->resource.plural;
-    const auto of_others = [&](const StepRecord& step) {
-      return std::ranges::count_if(step.effective_writes,
-                                   [&](const std::string& write) { return write.find("-" + own) == write.npos; });
+    const ObjectChange& first = *changes.front();
+    Value wanted = BaseOf(first);
+    for (const ObjectChange* each : changes) wanted = each->change.edit.ApplyTo(wanted);
+    const auto create = [&] {
+      if (Remove().end != ChangeEnd::kConverged || !CreateAs(first.object, wanted, "the change"))
+        return ChangeOutcome{ChangeEnd::kInvalid};
+      return SettleNew("with the change");
     };
-    if (2 * of_others(cluster_.step()) <= of_others(reference_.run().steps[1]) && before_.given.size() == 1)
+    is_dirty_ = true;
+    ChangeOutcome created = create();
+    const Observation fresh = Seen();
+    if (created.failed() && created.problems[0].rule != rule::kRefusedWrite) return created;
+    if (created.end == ChangeEnd::kInvalid) return outcome;
+    Mask mask = reference_.mask();
+    outcome.had_effect = outcome.had_effect || HasEffect(fresh);
+    if (created.end != ChangeEnd::kConverged || ReportsProblem(before_, fresh) || IsStunted(fresh, changed))
       return outcome;
-    const Findings ignored = IgnoredEffects(before_.state, changed.state, fresh.state, reference_.mask());
-    outcome.problems = plan_.base.hunted.Unaccepted(ignored, "", &accepted_);
-    if (!outcome.problems.empty()) outcome.end = ChangeEnd::kIgnored;
+    Findings problems = IgnoredEffects(before_.state, changed.state, fresh.state, mask);
+    // The runs without faults cannot tell which values of a feature are random.
+    if (!problems.empty() && create().end == ChangeEnd::kConverged) {
+      mask.merge(DifferingFields(fresh.state, Seen().state));
+      problems = IgnoredEffects(before_.state, changed.state, fresh.state, mask);
+    }
+    if (changes.size() == 1 && !first.change.pod_group.empty() && !outcome.had_effect) {
+      problems.push_back({.rule = rule::kNoEffect,
+                          .field = first.change.field,
+                          .message = first.change.field + " reaches no pod, even for a new object"});
+    }
+    outcome.problems = plan_.base.hunted.Unaccepted(problems, "", &accepted_);
+    if (outcome.problems.empty()) return Leave(first, wanted, fresh, outcome);
+    outcome.end = ChangeEnd::kIgnored;
     return outcome;
   }
 
-  // Deletes the custom resources with all that was made for them, and applies them again.
-  bool Recreate(const std::vector<const ObjectChange*>& changes) {
+  // Ends an experiment whose new object has the change. An update costs less than another creation, but the objects
+  // that the change has added also have to go with their owner.
+  ChangeOutcome Leave(const ObjectChange& first, const Value& wanted, const Observation& fresh, ChangeOutcome outcome) {
+    std::set<std::string> added;
+    for (const auto& [key, objects] : fresh.state) {
+      if (!before_.state.contains(key) && ResourceOfKey(key) != "secrets") added.insert(key);
+    }
+    const Value& value = first.change.edit.value;
+    const bool has_many_keys = first.change.is_typical && value.Has(kTypical) && outcome.had_effect;
+    if (has_many_keys || fresh.state.size() > before_.state.size()) {
+      if (ChangeOutcome restarted = Restart(fresh); restarted.failed()) return restarted;
+    }
+    if (added.empty()) {
+      BeginStep("the change is undone");
+      if (cluster_.Replace(first.object, ChangedFields(wanted, BaseOf(first)), {}).ok()) NoteWhetherRestored(Settle());
+      if (!is_dirty_) before_ = Seen();
+      return cluster_.HasCrashed() ? Settle() : outcome;
+    }
+    ChangeOutcome removed = Remove(added);
+    for (Finding& problem : removed.problems)
+      problem.message = "after an object with the change is deleted, " + reports::Sentence(problem);
+    return removed.failed() ? removed : outcome;
+  }
+
+  // A feature may generate its password again, and a program may iterate over a map in another order.
+  ChangeOutcome Restart(const Observation& fresh) {
+    BeginStep("the operator is restarted");
+    cluster_.Restart();
+    ChangeOutcome outcome = Settle();
+    if (outcome.end != ChangeEnd::kConverged || !fresh.unready.empty()) return outcome;
+    outcome.problems = plan_.base.hunted.Unaccepted(ProblemsOfRestart(at_start_, fresh, Seen()), "", &accepted_);
+    for (Finding& problem : outcome.problems)
+      problem.message = "after a restart of the operator, " + reports::Sentence(problem);
+    return outcome.problems.empty() ? outcome : ChangeOutcome{ChangeEnd::kNotUndone, outcome.problems, true};
+  }
+
+  // The custom resources as the scenario has applied them, without those that the last one of a sample merely needs.
+  std::vector<Value> OwnObjects() const {
     const std::vector<Step>& steps = plan_.base.scenario.steps;
     std::vector<Value> objects;
     for (const Value& last : steps.back().objects) {
@@ -234,23 +383,39 @@ class ChangeTrial {
       }
       if (IsCustomGroup(ApiGroupOf(latest))) objects.push_back(latest);
     }
-    // The other resources of a sample are only what its last one needs.
-    const bool has_prerequisites = !plan_.base.scenario.name.empty() && objects.size() > 1;
-    if (has_prerequisites) objects = {objects.back()};
+    return plan_.base.scenario.name.empty() ? objects : std::vector{objects.back()};
+  }
+
+  // Deletes the custom resources with all that was made for them. It fails if one of `added` is left behind.
+  ChangeOutcome Remove(const std::set<std::string>& added = {}) {
+    const std::vector<Value> objects = OwnObjects();
     BeginStep("the object is deleted");
     const auto deletes = [this](const Value& object) { return cluster_.Delete(object).ok(); };
-    if (!std::all_of(objects.rbegin(), objects.rend(), deletes)) return false;
-    const auto remains = cluster_.RemainsOf(objects);
-    const Expectation gone{kQuickRest / 2, kQuickLongRest, {}, patience_ / 2, patience_, 0, 1, remains};
-    if (cluster_.Await(gone).trouble != Trouble::kNone) return false;
-    if (!has_prerequisites && DeleteLeftovers() && cluster_.Await(gone).trouble != Trouble::kNone) return false;
-    BeginStep("a new object is created with the change");
-    return std::ranges::all_of(objects, [&](Value object) {
-      if (!changes.empty() && IsSameResource(object, changes[0]->object)) {
-        Value wanted = changes[0]->object;
-        for (const ObjectChange* each : changes) wanted = each->change.edit.ApplyTo(wanted);
-        const Value fields = ChangedFields(changes[0]->object, wanted);
-        for (const auto& [name, value] : fields.members()) object = object.With(name.text(), value);
+    if (!std::all_of(objects.rbegin(), objects.rend(), deletes)) return {ChangeEnd::kInvalid};
+    const auto remains = [&, own = cluster_.RemainsOf(objects)](const Observation& seen) {
+      Findings left = own(seen);
+      if (!left.empty() || added.empty()) return left;
+      left = Leaks(at_start_, reference_.General(seen));
+      std::erase_if(left, [&](const Finding& each) { return !added.contains(each.object); });
+      return plan_.base.hunted.Unaccepted(left, "", nullptr);
+    };
+    const Duration wait = plan_.is_careful ? patience_ : added.empty() ? patience_ / 2 : 2 * kQuickLongRest;
+    const Expectation gone{kQuickRest / 2, kQuickLongRest, {}, wait, patience_, 0, 1, remains};
+    Ending ending = cluster_.Await(gone);
+    log_.insert(log_.end(), cluster_.step().log.begin(), cluster_.step().log.end());
+    const bool has_prerequisites = plain_.given.size() > objects.size();
+    if (ending.trouble == Trouble::kNone && !has_prerequisites && DeleteLeftovers()) ending = cluster_.Await(gone);
+    return {EndOf(ending.trouble), ending.problems, true};
+  }
+
+  // Applies the custom resources again. The one that was stored as `stored` gets the fields of `wanted`.
+  bool CreateAs(const Value& stored, const Value& wanted, const std::string& what) {
+    BeginStep("a new object is created with " + what);
+    ProvideReferents(wanted);
+    const Value fields = ChangedFields(stored, wanted);
+    return std::ranges::all_of(OwnObjects(), [&](Value object) {
+      for (const auto& [name, value] : fields.members()) {
+        if (IsSameResource(object, stored) && !name.text().contains('/')) object = object.With(name.text(), value);
       }
       return cluster_.Apply(object).ok();
     });
@@ -272,25 +437,20 @@ class ChangeTrial {
     return !leftovers.empty();
   }
 
-  bool Restore() {
-    const auto wrong = [this](const Observation& seen) {
-      return reference_.WrongState(plan_.base.steps, reference_.General(seen));
-    };
-    if (!Recreate({}) || Settle(wrong).end != ChangeEnd::kConverged) return false;
-    before_ = Seen();
-    return true;
-  }
-
   OperatorCluster& cluster_;
   const ChangePlan& plan_;
   Findings& accepted_;
   const Reference& reference_;
   const Duration patience_;
   Observation at_start_;
+  Observation plain_;             // the objects without any change or context
   Observation before_;            // the next change
   std::vector<std::string> log_;  // of the current experiment
   std::set<const ObjectChange*> rejected_;
-  bool is_dirty_ = false;  // the objects are not as they were created
+  Value context_;                 // that the objects have
+  Value unreachable_;             // the last context with which they did not become healthy
+  bool is_dirty_ = false;         // the objects are not as they were created
+  bool names_namespace_ = false;  // the change may lead the operator out of the namespaces that it has rights in
 };
 
 }  // namespace

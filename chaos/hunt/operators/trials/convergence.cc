@@ -169,8 +169,10 @@ class OperatorCluster::Wait {
       return {Trouble::kExit,
               cluster_.WithLastWords({.rule = rule::kHangs, .message = "it has sent no request since it was started"})};
     const Time half = begin_ + expected_.patience / 2;
+    const std::string& mirror_change = cluster_.place_->mirror().last_change();
+    const std::string last = mirror_change.empty() ? "" : ", and the last change was to " + mirror_change;
     const Ending unfinished{Trouble::kUnfinished,
-                            {Obstacle("the work is not finished after " + patience + "; raise --patience")}};
+                            {Obstacle("the work is not finished after " + patience + last + "; raise --patience")}};
     if (ObjectsIn(seen_.state) > expected_.most_objects) return Judged();
     if (population_.last_extreme() > half || api_.has_stale_watch()) return unfinished;
     const std::vector<ApiWrite>& writes = api_.writes();

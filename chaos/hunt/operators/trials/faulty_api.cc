@@ -178,7 +178,7 @@ void FaultyApi::InterceptRead(const transport::HttpRequest& request, const ApiRe
 void FaultyApi::InterceptWrite(const Write& write, Interception& chosen) {
   last_write_ = env_.Now();
   const int next = static_cast<int>(std::ranges::count(effective_writes_, write.target())) + 1;
-  for (const FaultKind fault : {FaultKind::kConflict, FaultKind::kLostAnswer}) {
+  for (const FaultKind fault : {FaultKind::kConflict, FaultKind::kServerError, FaultKind::kLostAnswer}) {
     if (Fire(fault, write, next)) chosen.faults[fault] = {};
   }
   if (Fire(FaultKind::kThrottle, write, next)) {

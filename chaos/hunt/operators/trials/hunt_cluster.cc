@@ -54,6 +54,7 @@ bool HasLabels(const Value& pod, const Value& selector) {
 std::string RulesFor(const PodConduct& pods, const std::string& own) {
   Value usual = Obj({{"ideal", true}});
   if (pods.is_slow) usual = usual.With("start", "100ms-1s").With("ready", "0s-2s");
+  if (pods.is_stuck) return api::ToJson(api::Arr({Obj({{"endless", true}, {"ready", "1h"}})}));
   const Value of_jobs = usual.Without("ready").With("jobs", true);
   Value rules = own.empty() ? Value::EmptyArray() : *api::ParseYaml(own);
   rules = rules.Append(pods.job_pods == JobPods::kKeepRunning ? of_jobs.With("endless", true)

@@ -31,6 +31,7 @@ struct PodConduct {
   JobPods job_pods = JobPods::kSucceed;
   bool is_slow = false;
   bool fails_job = false;  // the first that gets a pod
+  bool is_stuck = false;   // no pod becomes ready, and no Job ends
 };
 
 class HuntCluster {

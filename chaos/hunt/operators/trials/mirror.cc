@@ -74,6 +74,7 @@ const Value& Mirror::Get(const std::string& plural, const std::string& key) cons
 
 void Mirror::OnObject(const std::string& plural, const Value& old, const Value& now) {
   ++version_;
+  last_change_ = KeyOf(plural, now.is_null() ? old : now);
   const std::string uid = UidOf(old);
   if (!old.is_null() && uid != UidOf(now) && settled_.contains(uid)) {
     const bool is_of_job = old["metadata"]["ownerReferences"][0]["kind"] == Value("Job");
@@ -186,7 +187,9 @@ Observation Mirror::Observe() {
       Flattened& flat = flattened_[uid];
       if (flat.resource_version != object["metadata"]["resourceVersion"].AsString()) {
         flat = {object["metadata"]["resourceVersion"].str(), {}};
-        AddTo(flat.state, plural, custom, object);
+        // Operators keep notes in the annotations of their custom resources, such as a count of errors.
+        const bool is_given = history_.given.contains(KeyOf(plural, object));
+        AddTo(flat.state, plural, custom, is_given ? object.Without({"metadata", "annotations"}) : object);
       }
       for (const auto& [key, objects] : flat.state) {
         std::vector<Fields>& same = seen.state[key];

@@ -24,6 +24,8 @@ class Mirror {
   bool is_synced() const;
   // Changes with everything that Observe reports.
   uint64_t version() const { return version_; }
+  // The key of the object that has changed last.
+  const std::string& last_change() const { return last_change_; }
   // Null if there is none. `key` is "namespace/name".
   const api::Value& Get(const std::string& plural, const std::string& key) const;
   const client::Informer::Objects& All(const std::string& plural) const;
@@ -40,6 +42,11 @@ class Mirror {
   void NoteGiven(const client::Resource& resource, const api::Value& object);
   // Any object that the hunt has created beside those.
   void NoteSupporting(const api::Value& object) { foreign_.insert(object["metadata"]["uid"].str()); }
+  // The same for one that is not compared, even if the operator writes to it.
+  void NoteInstalled(const api::Value& object) {
+    NoteSupporting(object);
+    installed_.insert(object["metadata"]["uid"].str());
+  }
   // A write of the operator that has succeeded. `old` is the object from before it, if that is known. Returns whether
   // it has changed something.
   bool NoteWrite(const ApiRequest& request, const api::Value& old, int status, const api::Value& response);
@@ -81,6 +88,7 @@ class Mirror {
   std::map<std::string, Flattened> flattened_;
   Observation history_;  // without the state
   uint64_t version_ = 0;
+  std::string last_change_;
 };
 
 // Whether leader election keeps its lease in this ConfigMap or Endpoints object, as it did before Leases.

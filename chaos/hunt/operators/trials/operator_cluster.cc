@@ -150,7 +150,7 @@ Status OperatorCluster::WithWebhook(const std::function<Status()>& request) {
   }
 }
 
-Status OperatorCluster::Apply(const Value& object) {
+Status OperatorCluster::Apply(const Value& object, Role role) {
   if (!place_->ServedGroups().contains(ApiGroupOf(object))) {
     return {Code::kInvalidArgument, "no kind " + object["kind"].str() + " in " + object["apiVersion"].str() +
                                         ": use --crds to name a directory that contains its CRD"};
@@ -166,8 +166,8 @@ Status OperatorCluster::Apply(const Value& object) {
     return Status::Ok();
   if (!status.ok()) return status;
   const Value stored = place_->world().Get(placed);
-  IsCustomGroup(kind->resource.group) ? place_->mirror().NoteGiven(kind->resource, stored)
-                                      : place_->mirror().NoteSupporting(stored);
+  IsCustomGroup(kind->resource.group) && role == Role::kOfScenario ? place_->mirror().NoteGiven(kind->resource, stored)
+                                                                   : place_->mirror().NoteSupporting(stored);
   return Status::Ok();
 }
 

@@ -31,6 +31,9 @@ struct Ending {
 
 class OperatorCluster {
  public:
+  // The readiness of a supporting custom resource is not judged.
+  enum class Role : unsigned char { kOfScenario, kSupporting };
+
   OperatorCluster(const HuntedOperator& hunted, HostAbilities host, std::string title);
   ~OperatorCluster();
 
@@ -55,7 +58,7 @@ class OperatorCluster {
   const StepRecord& step() const { return step_; }
 
   // These keep trying while the operator's webhook is not reachable. A rejection is kInvalidArgument.
-  Status Apply(const api::Value& object);
+  Status Apply(const api::Value& object, Role role = Role::kOfScenario);
   // Returns the object if it is still there.
   Result<api::Value> Delete(const api::Value& object,
                             client::Propagation propagation = client::Propagation::kBackground);

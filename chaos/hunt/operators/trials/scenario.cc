@@ -120,8 +120,10 @@ std::pair<std::string, Value> OtherChange(const std::string& key, const Value& v
   return {};
 }
 
-// A small request for CPU, in the unset field `resources` that is nearest to the top of the schema.
-std::optional<FieldChange> RequestForCpu(const Value& stored, const Value& schema) {
+// The field with this name that is nearest to the top, inside the objects that the sample has and has not
+// turned off. `value_for` is given its schema and value, and returns null to pass over it.
+std::optional<FieldChange> NearestField(const Value& stored, const Value& schema, std::string_view name,
+                                        Value (*value_for)(const Value& schema, const Value& value)) {
   struct Place {
     std::vector<FieldChange::Step> path;
     Value value;
@@ -134,15 +136,22 @@ std::optional<FieldChange> RequestForCpu(const Value& stored, const Value& schem
       std::vector<FieldChange::Step> path = place.path;
       path.emplace_back(std::string(key.text()));
       const Value& value = place.value.Get(key);
-      if (key.text() == "resources" && field["properties"].Has("requests") && !value["requests"].Has("storage") &&
-          !value["requests"].Has("cpu") && !value["limits"].Has("cpu")) {
-        const Value old = value.is_null() ? Value::EmptyObject() : value;
-        return FieldChange{path, FieldChange::Action::kSet, old.With({"requests", "cpu"}, "10m")};
-      }
-      if (value.is_object()) places.push_back({path, value, field});
+      const Value wanted = key.text() == name ? value_for(field, value) : Value();
+      if (!wanted.is_null()) return FieldChange{path, FieldChange::Action::kSet, wanted};
+      if (value.is_object() && value["enabled"].AsBool(true)) places.push_back({path, value, field});
     }
   }
   return std::nullopt;
+}
+
+Value WithRequestForCpu(const Value& schema, const Value& resources) {
+  const bool is_free = schema["properties"].Has("requests") && !resources["requests"].Has("storage") &&
+                       !resources["requests"].Has("cpu") && !resources["limits"].Has("cpu");
+  return is_free ? resources.With({"requests", "cpu"}, "10m") : Value();
+}
+
+Value TwoReplicas(const Value& schema, const Value& replicas) {
+  return replicas.is_null() && schema["type"] == Value("integer") ? Value(2) : Value();
 }
 
 // Keeps the field nearest to the top for each kind.
@@ -259,8 +268,12 @@ std::vector<Scenario> ChangeScenarios(const Sample& sample, const Value& stored,
   CollectChanges(CommonChange, original["spec"], {{"spec"}}, changes);
   std::map<std::string, FieldChange> others;
   CollectChanges(OtherChange, original["spec"], {{"spec"}}, others);
-  if (const auto request = RequestForCpu(stored, schema)) others.emplace("resources", *request);
+  if (const auto request = NearestField(stored, schema, "resources", WithRequestForCpu))
+    others.emplace("resources", *request);
   changes.merge(others);
+  const auto of_component =
+      changes.contains("replicas") ? std::nullopt : NearestField(stored, schema, "replicas", TwoReplicas);
+  if (of_component) changes.emplace("replicas", *of_component);
   std::vector<Scenario> scenarios;
   for (const auto& [kind, purpose] : {std::pair("storage", Purpose::kExpansion),
                                       {"replicas", Purpose::kScaling},
@@ -269,10 +282,13 @@ std::vector<Scenario> ChangeScenarios(const Sample& sample, const Value& stored,
                                       {"resources", Purpose::kUpdate}}) {
     if (!changes.contains(kind)) continue;
     const FieldChange& change = changes[kind];
-    const bool was_set = purpose == Purpose::kUpdate || change.path.size() > 2 ||
-                         stored["spec"].Has(std::get<std::string>(change.path[1]));
+    const bool was_set =
+        !(purpose == Purpose::kScaling && of_component) && (purpose == Purpose::kUpdate || change.path.size() > 2 ||
+                                                            stored["spec"].Has(std::get<std::string>(change.path[1])));
     const Value changed = change.ApplyTo(stored)["spec"];
-    const Value undone = was_set ? stored["spec"] : stored["spec"].With(kind, original["spec"][kind]);
+    const FieldChange back{change.path, FieldChange::Action::kSet,
+                           purpose == Purpose::kScaling ? Value(1) : Value(false)};
+    const Value undone = was_set ? stored["spec"] : back.ApplyTo(stored)["spec"];
     const std::string text = change.Field() + " is set to " + api::ToJson(change.value);
     Scenario& scenario = scenarios.emplace_back(ScenarioOfSample(sample, {}));
     scenario.name += ":" + change.Field();

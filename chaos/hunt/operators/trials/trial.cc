@@ -4,8 +4,9 @@
 
 #include "chaos/hunt/operators/oracles/recovery.h"
 #include "chaos/hunt/operators/shipped/installation.h"
-#include "chaos/hunt/operators/shipped/permissions.h"
+#include "chaos/hunt/operators/trials/bystanders.h"
 #include "chaos/hunt/operators/trials/disturber.h"
+#include "chaos/hunt/operators/trials/neighbour.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::chaos::operators {
@@ -25,8 +26,6 @@ constexpr Duration kDisturbanceLasts = 3s;
 constexpr Duration kEventsLast = 1500ms;
 constexpr Duration kTimeToCutWatches = 100ms;
 constexpr int kMostExitsWithFaults = 5;
-constexpr char kOtherOwner[] = "another-owner";
-constexpr char kOtherSuffix[] = "-of-another";
 
 class Trial {
  public:
@@ -36,9 +35,9 @@ class Trial {
   void Run() {
     const HuntedOperator& hunted = plan_.hunted;
     const bool upgrades = std::ranges::count(steps_, Kind::kUpgrade, &Step::kind) > 0;
-    Status status =
-        cluster_.Start(upgrades ? *hunted.earlier : hunted.release,
-                       {plan_.scenario.job_pods, Plans(Disturbance::kSlowPods), Plans(Disturbance::kFailJob)});
+    Status status = cluster_.Start(upgrades ? *hunted.earlier : hunted.release,
+                                   {plan_.scenario.job_pods, Plans(Disturbance::kSlowPods),
+                                    Plans(Disturbance::kFailJob), Plans(Disturbance::kStuckPods)});
     if (!status.ok()) return Fail(0, status, Trouble::kInvalidInstall);
     cluster_.place().mirror().JudgeBy(plan_.scenario.main()["kind"].str(), hunted.ready);
     // The plans of earlier releases count the writes of the operator's start as those of step 1.
@@ -48,7 +47,7 @@ class Trial {
     status = cluster_.Launch(plan_.reference != nullptr ? plan_.reference->run().watched : std::set<std::string>());
     if (!status.ok()) return Fail(0, status, Trouble::kEnvironment);
     Settle(0);
-    if (IsFine()) MakeBystanders();
+    if (IsFine()) bystanders_.Create(plan_.bystanders);
     for (int step = 1; step <= static_cast<int>(std::min(steps_.size(), plan_.steps)) && IsFine(); ++step) {
       if (Skips(step)) {
         record_.steps.emplace_back();
@@ -83,7 +82,11 @@ class Trial {
   }
   bool PlansPolicy() const { return Plans(Disturbance::kForegroundDeletion) || Plans(Disturbance::kOrphanDeletion); }
   // After a disturbance, only the deletion can still be compared.
-  bool Skips(int step) const { return step > 1 && At(step).kind != Kind::kDelete && (is_disturbed_ || PlansPolicy()); }
+  bool Skips(int step) const {
+    const bool overlaps = Overlaps(step - 1) && At(step).kind == Kind::kChange;
+    return step > 1 && At(step).kind != Kind::kDelete && (is_disturbed_ || PlansPolicy()) && !overlaps;
+  }
+  bool Overlaps(int step) const { return Plans(Disturbance::kOverlap) && plan_.faults[0].step == step; }
   // Missed events make this step and the next one look like a single change.
   bool Merges(int step) const {
     return step > 0 && static_cast<size_t>(step) < std::min(steps_.size(), plan_.steps) &&
@@ -116,9 +119,12 @@ class Trial {
       cluster_.place().Wait(kTimeToCutWatches);
     }
     api.DelayEvents(Plans(FaultKind::kSlowWatch, step));
+    if (step == 1 && Plans(Disturbance::kStuckPods)) NoteDisturbance(), is_disturbed_ = true;
+    if (step == 1 && Plans(Disturbance::kLateDependencies) && !BeginAlone()) return;
     if (Status done = Perform(step); !done.ok() || !IsFine())
       return IsFine() ? Fail(step, done, Trouble::kInvalidSample) : void();
     if (Merges(step)) return void(record_.steps.emplace_back());
+    if (Overlaps(step) && AwaitHalfOf(step)) return;
     if (Plans(FaultKind::kMissedEvents, step) || Merges(step - 1)) {
       cluster_.place().Wait(kTimeToCutWatches);
       api.ReleaseEvents();
@@ -129,17 +135,94 @@ class Trial {
     }
     if (disturber_) EndDisturbance();
     Settle(step);
-    if (IsFine() && (cluster_.api().FireAtRest() || Disturb(step))) {
+    if (IsFine() && (cluster_.api().FireAtRest() || Disturb(step) || RestartWhileStuck(step))) {
       record_.steps.pop_back();
       Settle(step);
     }
     if (Plans(Disturbance::kSlowPods) && cluster_.place().mirror().Pods().first > 0) NoteDisturbance();
+    if (step == 1 && IsFine() && Plans(Disturbance::kNeighbour)) Meet(Neighbour::Place::kSameNamespace);
+    if (step == 1 && IsFine() && Plans(Disturbance::kOtherNamespace)) Meet(Neighbour::Place::kOtherNamespace);
     if (step == 1) std::tie(record_.pods, record_.ready_pods) = cluster_.place().mirror().Pods();
     if (plan_.wants_stored && IsFine() && At(step).kind == Kind::kApply) Store(step);
   }
 
   void NoteDisturbance() {
     if (!cluster_.api().HasFired(plan_.faults[0])) cluster_.api().NoteFired(plan_.faults[0]);
+  }
+
+  // Returns false if the operator does not get so far.
+  bool AwaitHalfOf(int step) {
+    const size_t half = (plan_.reference->run().steps[static_cast<size_t>(step)].effective_writes.size() + 1) / 2;
+    const auto is_halfway = [this, half] { return cluster_.api().effective_writes().size() >= half; };
+    if (!cluster_.place().cluster().Pump(is_halfway, patience())) return false;
+    NoteDisturbance();
+    is_disturbed_ = true;
+    record_.steps.push_back({.log = cluster_.api().log()});
+    return true;
+  }
+
+  // A reconciliation that has nothing to write may take a shorter path than the first one.
+  bool RestartWhileStuck(int step) {
+    if (step != 1 || !Plans(Disturbance::kStuckPods)) return false;
+    return cluster_.Restart(), true;
+  }
+
+  // Waits for work that has no counterpart in the reference. Returns false if the operator has crashed in it.
+  bool AwaitOtherWork(int step) {
+    const Duration pause = std::chrono::milliseconds(plan_.reference->run().steps[1].longest_pause_ms);
+    const Ending ending = cluster_.Await({.rest = std::max(kRestOfStart, pause + pause / 4),
+                                          .long_rest = kLongStay,
+                                          .first_write = kLongStay,
+                                          .patience = plan_.hunted.patience + 4 * pause,
+                                          .most_exits = kMostExitsWithFaults});
+    if (ending.trouble != Trouble::kPanic && ending.trouble != Trouble::kExit) return true;
+    record_.steps.resize(static_cast<size_t>(step));
+    record_.steps.push_back(cluster_.step());
+    return End(step, ending), false;
+  }
+
+  // Creates the main custom resource before the other objects of its sample. A webhook may rightly reject that.
+  bool BeginAlone() {
+    if (!cluster_.Apply(plan_.scenario.main()).ok()) return true;
+    NoteDisturbance();
+    is_disturbed_ = true;
+    return AwaitOtherWork(1);
+  }
+
+  void Meet(Neighbour::Place place) {
+    Neighbour neighbour(cluster_, plan_.scenario, place);
+    cluster_.BeginStep({});
+    cluster_.place().mirror().BeginStep();
+    if (!neighbour.Create().ok()) return;
+    NoteDisturbance();
+    if (!AwaitOtherWork(1)) return;
+    if (cluster_.api().effective_writes().empty()) return void(record_.unfired.push_back(ToText(plan_.faults)));
+    const Observation usual = plan_.reference->General(record_.steps[1].end);
+    const bool has_pods = cluster_.step().end.running.size() > usual.running.size();
+    const Findings shared = Unaccepted(1, neighbour.SharedSelectors(), &record_.accepted);
+    std::vector<std::string> log = cluster_.step().log;
+    cluster_.BeginStep({});
+    if (Status deleted = neighbour.Delete(); !deleted.ok()) return Fail(1, deleted, Trouble::kEnvironment);
+    const auto remains = cluster_.RemainsOf({neighbour.main()});
+    const auto problems = [&](const Observation& seen, Findings* accepted) {
+      Findings found = remains(seen);
+      if (found.empty())
+        found = AfterNeighbour(usual, plan_.reference->General(seen), plan_.reference->mask(), plan_.scenario.main());
+      // The copy may be a member of something that restarts for each one.
+      if (!has_pods) std::erase_if(found, [](const Finding& each) { return ResourceOfKey(each.object) == "pods"; });
+      return Unaccepted(1, found, accepted);
+    };
+    Ending ending = cluster_.Await({.rest = kLongStay,
+                                    .for_problems = patience(),
+                                    .patience = patience() + kLongStay,
+                                    .most_exits = kMostExitsWithFaults,
+                                    .problems = [&](const Observation& seen) { return problems(seen, nullptr); }});
+    problems(cluster_.step().end, &record_.accepted);
+    log.emplace_back("** the copy is deleted **");
+    record_.steps[1] = cluster_.step();
+    record_.steps[1].log.insert(record_.steps[1].log.begin(), log.begin(), log.end());
+    if (ending.trouble == Trouble::kNone && !shared.empty()) ending = {Trouble::kDifferent, shared};
+    if (ending.trouble != Trouble::kNone) End(1, ending);
   }
 
   // Returns whether an object or a pod has been disturbed.
@@ -274,6 +357,9 @@ class Trial {
       return left;
     }
     if (Plans(Disturbance::kFailJob)) return AfterFailedJob(usual, general);
+    if (Plans(Disturbance::kOverlap)) return AfterOverlap(usual, general, reference.mask());
+    if (Plans(Disturbance::kStuckPods)) return WithStuckPods(usual, general);
+    if (Plans(Disturbance::kLateDependencies)) return AfterLateDependencies(usual, general);
     if (has_lost_pod_) return AfterLossOfPod(usual, general);
     return Plans(Disturbance::kEditObject) ? AfterEdit(disturbed_key_, usual, general, reference.mask())
                                            : AfterDeletion(disturbed_key_, usual, general);
@@ -294,6 +380,9 @@ class Trial {
     const Reference* reference = plan_.reference;
     Ending ending = cluster_.Await(reference == nullptr ? WithoutReference(step) : WithReference(step));
     if (cluster_.place().has_failed_job() && !std::exchange(is_disturbed_, true)) NoteDisturbance();
+    // An operator may keep polling its pods, and writing what it sees.
+    const bool may_go_on = step == 1 && Plans(Disturbance::kStuckPods);
+    if (may_go_on && (ending.trouble == Trouble::kRestless || ending.trouble == Trouble::kUnfinished)) ending = {};
     record_.steps.push_back(cluster_.step());
     const Observation& seen = cluster_.step().end;
     // Whoever judges the runs without faults sees their leaks.
@@ -301,7 +390,7 @@ class Trial {
     if (reference != nullptr && (ending.trouble == Trouble::kNone || ending.trouble == Trouble::kDifferent)) {
       const auto index = static_cast<size_t>(step);
       const bool is_stale = std::ranges::count(plan_.faults, FaultKind::kStaleReads, &TimedApiFault::fault) > 0;
-      Findings problems = Harm(seen);
+      Findings problems = bystanders_.Harm(seen);
       if (plan_.bystanders.empty()) {
         const Observation general = reference->General(seen);
         if (!IsRecovering()) problems = reference->NeedlessDeletions(index, general, is_stale);
@@ -311,43 +400,6 @@ class Trial {
       ending = {problems.empty() ? Trouble::kNone : Trouble::kDifferent, problems};
     }
     if (ending.trouble != Trouble::kNone) End(step, ending);
-  }
-
-  // A kind that cannot be copied in this way has none.
-  void MakeBystanders() {
-    World& world = cluster_.place().world();
-    for (const Value& bystander : plan_.bystanders) {
-      const Value& ns = bystander["metadata"]["namespace"];
-      const Value owner = Obj(
-          {{"apiVersion", "v1"}, {"kind", "ConfigMap"}, {"metadata", Obj({{"name", kOtherOwner}, {"namespace", ns}})}});
-      if (!cluster_.place().EnsureNamespace(ns.str()).ok() || !world.Apply(owner).ok()) continue;
-      const Value reference = owner.Without("metadata")
-                                  .With("name", kOtherOwner)
-                                  .With("uid", world.Get(owner)["metadata"]["uid"])
-                                  .With("controller", true);
-      const auto ref = world.RefTo(bystander);
-      if (!ref.ok() || !world.Apply(bystander.With({"metadata", "ownerReferences"}, api::Arr({reference}))).ok())
-        continue;
-      cluster_.place().mirror().NoteSupporting(world.Get(bystander));
-      bystanders_[KeyOf(ref->resource.plural, bystander)] = bystander;
-    }
-  }
-
-  Findings Harm(const Observation& seen) const {
-    Findings harm;
-    for (const auto& [key, object] : bystanders_) {
-      const std::set<std::string>& used = cluster_.api().used_permissions();
-      const std::string sweep = PermissionText("deletecollection", "", std::string(ResourceOfKey(key)));
-      const auto deletion = used.lower_bound(sweep);
-      const bool is_swept =
-          deletion != used.end() && deletion->starts_with(sweep) && cluster_.place().world().Get(object).is_null();
-      if (!seen.written.contains(key) && !is_swept) continue;
-      const bool is_deleted = is_swept || seen.deleted.contains(key);
-      harm.push_back(AboutObject(
-          is_deleted ? rule::kDeletesForeign : rule::kChangesForeign, key,
-          std::string(is_deleted ? "is deleted" : "is changed") + ", although it belongs to another owner"));
-    }
-    return harm;
   }
 
   void Store(int step) {
@@ -371,28 +423,13 @@ class Trial {
   const RunPlan& plan_;
   const std::vector<Step>& steps_;
   RunRecord& record_;
-  std::map<std::string, Value> bystanders_;
+  Bystanders bystanders_{cluster_};
   Value created_;
   std::optional<Disturber> disturber_;  // while its disturbance lasts
   bool is_disturbed_ = false;
   bool has_lost_pod_ = false;
   std::string disturbed_key_;
 };
-
-// Changes the owner's name wherever it occurs in a value.
-Value Renamed(const Value& value, const std::string& owner) {
-  std::vector<Value> items;
-  std::vector<api::Member> members;
-  for (const Value& item : value.items()) items.push_back(Renamed(item, owner));
-  for (const auto& [key, member] : value.members()) {
-    const bool is_allocated =
-        key.text().starts_with("clusterIP") || key.text() == "nodeName" || key.text() == "nodePort";
-    if (!is_allocated) members.push_back({key, Renamed(member, owner)});
-  }
-  if (value.is_array() || value.is_object()) return value.is_array() ? Value::Array(items) : Value::Object(members);
-  const size_t at = value.AsString().find(owner);
-  return at == std::string_view::npos ? value : Value(value.str().insert(at + owner.size(), kOtherSuffix));
-}
 
 }  // namespace
 
@@ -408,23 +445,6 @@ RunRecord RunTrial(const RunPlan& plan) {
   RunStepsIn(cluster, plan, record);
   cluster.Describe(record);
   return record;
-}
-
-std::vector<Value> BystandersOf(const Value& created, const std::string& owner) {
-  std::vector<Value> bystanders;
-  for (const Value& object : created.items()) {
-    const Value& meta = object["metadata"];
-    // The operator would rightly reconcile a custom resource.
-    if (meta["namespace"].empty() || IsCustomGroup(ApiGroupOf(object)) ||
-        meta["name"].str().find(owner) == std::string::npos)
-      continue;
-    const Value plain = Obj({{"name", meta["name"]}, {"labels", meta["labels"]}, {"annotations", meta["annotations"]}});
-    bystanders.push_back(Renamed(object.Without("status").With("metadata", plain), owner)
-                             .With("kind", object["kind"])
-                             .With("apiVersion", object["apiVersion"])
-                             .With({"metadata", "namespace"}, meta["namespace"]));
-  }
-  return bystanders;
 }
 
 }  // namespace kp::chaos::operators

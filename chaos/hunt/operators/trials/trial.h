@@ -30,7 +30,4 @@ RunRecord RunTrial(const RunPlan& plan);
 // For a caller that goes on with the cluster. It starts the operator and makes the steps of the plan.
 void RunStepsIn(OperatorCluster& cluster, const RunPlan& plan, RunRecord& record);
 
-// Objects like these, as another custom resource with another name would have them.
-std::vector<api::Value> BystandersOf(const api::Value& created, const std::string& owner);
-
 }  // namespace kp::chaos::operators

@@ -1,0 +1,103 @@
+#!/usr/bin/env -S sh -c 'exec "${0%/*}/../../../.ci/python" "$0" "$@"'
+"""`kubeproof hunt operator` reaches an operator's optional features, and the company that its objects have."""
+
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from harness.cases import unittest_main
+from harness.script import argument_parser, not_run
+
+PROJECT = Path(__file__).resolve().parent / "samples/gadget"
+SAMPLE = "--scenario=widget.yaml"
+program = ""
+
+
+class HuntFeatures(unittest.TestCase):
+    def setUp(self):
+        self.out = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="kp-hunt-features-")))
+
+    def hunt(self, expected, variant, *flags):
+        done = subprocess.run([program, "hunt", "operator", "--confine", "--patience=6s", f"--out={self.out}",
+                               "--install=widget/install.yaml", "--samples=widget/widget.yaml", *flags, "--",
+                               sys.executable, "-B", "widget_operator.py", variant],
+                              cwd=PROJECT, capture_output=True, text=True, check=False, timeout=900)
+        self.assertEqual(done.returncode, expected, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def change(self, variant, change):
+        return self.hunt(1, variant, "--generate", SAMPLE, f"--change=Widget w {change}")
+
+    def disturb(self, variant, plan):
+        return self.hunt(1, variant, SAMPLE, f"--plan={plan}")
+
+    def ends(self):
+        trials = json.loads((self.out / "search.json").read_text(encoding="utf-8"))["trials"]
+        return {trial["name"]: trial["end"] for trial in trials}
+
+    def test_a_sound_operator_passes_the_disturbances(self):
+        kinds = {"stuck-pods", "late-dependencies", "neighbour", "other-namespace", "overlap"}
+        self.hunt(0, "sound", "--only=" + ",".join(kinds))
+        self.assertEqual(set(self.ends().values()), {"passed"}, self.ends())
+        self.assertEqual({name.split()[1].partition("@")[0] for name in self.ends()}, kinds)
+
+    def test_a_sound_operator_passes_the_changes_of_a_feature(self):
+        self.hunt(0, "sound", "--generate", "--fields=spec.metrics,metadata")
+        self.assertEqual(self.ends()["Widget w spec.metrics.port: a typical value"], "passed")
+
+    def test_a_field_is_changed_while_its_feature_is_on(self):
+        said = self.change("keeps-port", "spec.metrics.port: a typical value")
+        self.assertIn("port stays 9090, but a new object gets 8765", said)
+        self.assertIn('beginning with spec.metrics: {"enabled":true}', said)
+
+    def test_the_objects_of_a_feature_go_with_their_owner(self):
+        self.assertIn("services default/w-metrics is left behind", self.change("leaks", "spec.metrics.enabled: true"))
+
+    def test_a_feature_needs_its_permissions(self):
+        self.assertIn("lacks the permission to get poddisruptionbudgets",
+                      self.change("needs-budget", "spec.metrics.enabled: true"))
+
+    def test_a_setting_of_pods_has_to_reach_them_if_another_one_does(self):
+        flags = "--generate", "--embedded-fields=false", "--skip-fields=spec.nodeSelector.key,spec.tolerations[0]"
+        said = self.hunt(1, "drops-setting", *flags, "--fields=spec.tolerations,spec.nodeSelector")
+        self.assertIn("spec.tolerations reaches no pod", said)
+        self.hunt(4, "drops-setting", *flags, "--fields=spec.tolerations")
+
+    def test_the_order_of_a_map_must_not_replace_pods(self):
+        self.assertRegex(self.change("shuffles", "spec.config: a typical value"),
+                         "after a restart of the operator, pods default/w-\\* is needlessly replaced")
+
+    def test_a_service_selects_only_the_pods_of_its_owner(self):
+        self.assertIn("services default/w also selects the pods of the Widget w-b",
+                      self.disturb("selects-all", "neighbour@1"))
+
+    def test_the_deletion_of_a_neighbour_does_no_harm(self):
+        self.assertIn("services default/w is missing", self.disturb("sweeps", "neighbour@1"))
+
+    def test_a_namespace_can_be_deleted(self):
+        self.assertIn("widgets neighbour/w is never deleted", self.disturb("needs-secret", "other-namespace@1"))
+
+    def test_a_dependency_may_come_late(self):
+        self.assertIn("the number of ready pods stays 0, not 1", self.disturb("gives-up", "late-dependencies@1"))
+
+    def test_a_status_is_not_ready_before_any_pod(self):
+        self.assertIn('status.phase is "Ready", although no pod', self.disturb("optimistic", "stuck-pods@1"))
+
+    def test_a_write_that_fails_is_repeated(self):
+        self.assertIn("services default/w is missing", self.disturb("swallows", "server-error@1.create-services"))
+
+    def test_a_change_during_the_work_is_not_lost(self):
+        said = self.hunt(1, "overtaken", f"{SAMPLE}:spec.replicas", "--plan=overlap@2")
+        self.assertIn("spec.replicas is 2, not 1", said)
+
+
+if __name__ == "__main__":
+    options, rest = argument_parser().parse_known_args()
+    program = os.path.abspath(options.kubeproof)
+    if subprocess.run(["unshare", "--map-root-user", "--mount", "--net", "true"], check=False).returncode != 0:
+        not_run("this machine allows no namespaces")
+    unittest_main(rest)

@@ -1,0 +1,129 @@
+#!/usr/bin/env python3
+"""An operator with optional features, a finalizer and a dependency: widget_operator.py VARIANT
+
+For each Widget in any namespace it keeps a Deployment and a Service, once the Secret that the Widget names exists.
+
+  sound            has none of these bugs
+  keeps-port       never updates the Service of the feature `metrics`
+  leaks            gives that Service no owner
+  needs-budget     creates a PodDisruptionBudget for that feature, but lacks the permission
+  drops-setting    does not pass the tolerations on
+  shuffles         orders the variables of `config` anew after each start
+  selects-all      selects the pods of all Widgets with each Service
+  sweeps           deletes the Services of all Widgets with one of them, and does not create them again
+  needs-secret     keeps its finalizer while the Secret is missing
+  gives-up         does not look for a missing Secret again
+  optimistic       reports Ready without regard to the pods
+  swallows         ignores an error when it creates the Service
+  overtaken        records a generation as done that it has not applied
+"""
+
+import contextlib
+import random
+import sys
+import time
+import urllib.error
+from typing import Any
+
+from gadget_operator import Operator
+
+WIDGETS = "/apis/samples.kubeproof.dev/v1"
+FINALIZER = "samples.kubeproof.dev/widget"
+APPLIED = "samples.kubeproof.dev/applied"
+
+
+def path_of(widget: Any, plural: str, group: str = "/api/v1") -> str:
+    return f"{group}/namespaces/{widget['metadata']['namespace']}/{plural}"
+
+
+class WidgetOperator(Operator):
+    def __init__(self, variant: str) -> None:
+        super().__init__(variant)
+        self.salt = random.random() if variant == "shuffles" else 0
+
+    def patch(self, widget: Any, body: Any, part: str = "") -> None:
+        self.call("PATCH", f"{path_of(widget, 'widgets', WIDGETS)}/{widget['metadata']['name']}{part}", body)
+
+    def keep(self, widget: Any, path: str, name: str, spec: Any) -> Any:
+        found = self.ensure(widget, path, name, spec=spec)
+        if found["metadata"].get("annotations", {}).get(APPLIED) != str(spec):
+            found["metadata"].setdefault("annotations", {})[APPLIED] = str(spec)
+            self.call("PUT", f"{path}/{name}", {**found, "spec": {**found["spec"], **spec}})
+        return found
+
+    def keep_deployment(self, widget: Any, labels: Any) -> Any:
+        spec = widget["spec"]
+        config = sorted(spec.get("config", {}).items(), key=lambda entry: random.Random(f"{self.salt}{entry}").random())
+        container = {"name": "web", "image": "web", "env": [{"name": name, "value": value} for name, value in config]}
+        pod = {"containers": [container], "nodeSelector": spec.get("nodeSelector"), "terminationGracePeriodSeconds": 1,
+               "tolerations": None if self.variant == "drops-setting" else spec.get("tolerations")}
+        return self.keep(widget, path_of(widget, "deployments", "/apis/apps/v1"), widget["metadata"]["name"], {
+            "replicas": spec["replicas"], "selector": {"matchLabels": labels},
+            "template": {"metadata": {"labels": labels}, "spec": pod}})
+
+    def keep_metrics(self, widget: Any, selector: Any) -> None:
+        metrics = widget["spec"].get("metrics", {})
+        services, name = path_of(widget, "services"), widget["metadata"]["name"] + "-metrics"
+        spec = {"selector": selector, "ports": [{"port": metrics.get("port", 9090)}]}
+        exists = self.call("GET", f"{services}/{name}")
+        if not metrics.get("enabled"):
+            if exists:
+                self.call("DELETE", f"{services}/{name}")
+        elif self.variant == "keeps-port":
+            self.ensure(widget, services, name, spec=spec)
+        elif self.variant == "needs-budget":
+            self.ensure(widget, path_of(widget, "poddisruptionbudgets", "/apis/policy/v1"), name)
+        else:
+            if self.variant == "leaks" and not exists:
+                self.call("POST", services, {"metadata": {"name": name}, "spec": spec})
+            self.keep(widget, services, name, spec)
+
+    def keep_objects(self, widget: Any) -> bool:
+        """Returns whether the pods are ready."""
+        name = widget["metadata"]["name"]
+        labels = {"app": "widget", "widget": name}
+        selector = {"app": "widget"} if self.variant == "selects-all" else labels
+        deployment = self.keep_deployment(widget, labels)
+        if self.variant not in ("sweeps", "swallows") or "status" not in widget:
+            with contextlib.suppress(*[urllib.error.HTTPError] * (self.variant == "swallows")):
+                self.keep(widget, path_of(widget, "services"), name, {"selector": selector, "ports": [{"port": 80}]})
+        self.keep_metrics(widget, selector)
+        return bool(deployment["status"].get("readyReplicas", 0) == widget["spec"]["replicas"])
+
+    def finalize(self, widget: Any, has_secret: bool) -> None:
+        if self.variant == "sweeps":
+            for service in self.call("GET", path_of(widget, "services"))["items"]:
+                if "ownerReferences" in service["metadata"]:
+                    self.call("DELETE", f"{path_of(widget, 'services')}/{service['metadata']['name']}")
+        if FINALIZER in widget["metadata"]["finalizers"] and (has_secret or self.variant != "needs-secret"):
+            others = [each for each in widget["metadata"]["finalizers"] if each != FINALIZER]
+            self.patch(widget, {"metadata": {"finalizers": others}})
+
+    def reconcile_widget(self, widget: Any) -> None:
+        meta, old = widget["metadata"], widget.get("status", {})
+        has_secret = bool(self.call("GET", f"{path_of(widget, 'secrets')}/{widget['spec']['secretName']}"))
+        if "deletionTimestamp" in meta:
+            return self.finalize(widget, has_secret)
+        if FINALIZER not in meta.get("finalizers", []):
+            self.patch(widget, {"metadata": {"finalizers": [FINALIZER]}})
+        generation = meta["generation"]
+        if self.variant == "overtaken" and old.get("observedGeneration") == generation and old["phase"] == "Ready":
+            return None
+        if not has_secret or (self.variant == "gives-up" and old.get("phase") == "Waiting"):
+            phase = "Waiting"
+        else:
+            phase = "Ready" if self.keep_objects(widget) or self.variant in ("optimistic", "overtaken") else "Pending"
+        if self.variant == "overtaken":
+            time.sleep(1)
+            current = self.call("GET", f"{path_of(widget, 'widgets', WIDGETS)}/{meta['name']}")
+            generation = current["metadata"]["generation"]
+        status = {"phase": phase, "observedGeneration": generation}
+        return self.patch(widget, {"status": status}, "/status") if status != old else None
+
+    def reconcile(self) -> None:
+        for widget in self.call("GET", WIDGETS + "/widgets")["items"]:
+            self.reconcile_widget(widget)
+
+
+if __name__ == "__main__":
+    WidgetOperator(sys.argv[1]).run()
