@@ -2,11 +2,17 @@
 
 import contextlib
 import json
+import os
+import runpy
+import shlex
 import signal
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from harness.cases import NotRun
+from harness.peers import Missing
+from harness.repository import ROOT
 from shared_cluster import FIXTURE, Case, Cluster, Json, wait_until
 
 CAMPAIGN = ("conform", "--backend=sim", "--id=config/configmap/keys-are-checked")
@@ -14,14 +20,15 @@ HUNT = ("hunt", "kubernetes", "--backend=sim", "--focus=replicaset", "--no-fault
 
 
 @contextlib.contextmanager
-def spread(cluster: Cluster, *arguments: str) -> Iterator[tuple["subprocess.Popen[str]", str]]:
+def spread(cluster: Cluster, *arguments: str, program: Sequence[str] = (),
+           tools: str = "") -> Iterator[tuple["subprocess.Popen[str]", str]]:
     """Yields the running command and its namespace, in which it must leave nothing behind."""
     with cluster.namespace("spread") as namespace:
         cluster.kubectl("label", "namespace", namespace, "pod-security.kubernetes.io/enforce=restricted")
         command = cluster.client(cluster.program, *arguments, "--on", cluster.kubeconfig, "--parallel=2",
-                                 "-n", namespace, "--out", namespace)
+                                 "-n", namespace, "--out", namespace, *program)
         with subprocess.Popen(command, cwd=cluster.scratch, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                              text=True) as process:
+                              text=True, env={**os.environ, "PATH": tools or os.environ["PATH"]}) as process:
             try:
                 yield process, namespace
             finally:
@@ -72,6 +79,30 @@ def hunt_with_a_loaded_image(cluster: Cluster) -> None:
         assert checkpoints[0][key] == checkpoints[1][key], key
 
 
+def hunt_of_an_operator(cluster: Cluster) -> str:
+    """KubeRay runs from its own manifests in restricted pods, which find a known bug. That finding replays here."""
+    try:
+        operator = runpy.run_path(str(ROOT / "chaos/hunt/operators/real/operators.py"))["OPERATORS"]["kuberay"]()
+    except Missing as error:
+        raise NotRun(str(error)) from None
+    tools = os.pathsep.join([*map(str, operator.tools), os.environ["PATH"]])
+    hunt = ("hunt", "operator", f"--install={operator.directory}/config/default", "--duration=10m",
+            f"--samples={operator.directory}/config/samples/ray-cluster.sample.yaml", "--only=stale-reads",
+            "--scenario=ray-cluster.sample.yaml:spec.suspend", "--patience=10s", "--pod-image=kubeproof:hunt",
+            f"--load={cluster.load_command()}", "--pod-memory=1500Mi")
+    with spread(cluster, *hunt, program=("--", *operator.command), tools=tools) as (process, namespace):
+        output = expect(1, process)
+    ledger = json.loads((cluster.scratch / namespace / "search.json").read_text())
+    assert any(trial["end"] == "passed" for trial in ledger["trials"]), output
+    finding = next(each for each in ledger["findings"] if "exists, but should not" in json.dumps(each["problems"]))
+    replay = shlex.split(finding["replay"])[1:]
+    replay.insert(replay.index("--"), "--confine")
+    done = subprocess.run([cluster.program, *replay], cwd=cluster.scratch, env={**os.environ, "PATH": tools},
+                          capture_output=True, text=True, check=False)
+    assert done.returncode == 1, done.stdout + done.stderr
+    return f"{len(ledger['trials'])} trials"
+
+
 def interruption(cluster: Cluster) -> None:
     with spread(cluster, *CAMPAIGN, "--seeds=100000") as (process, namespace):
         wait_until("a pod runs", lambda: running_pods(cluster, namespace))
@@ -85,4 +116,5 @@ def missing_image(cluster: Cluster) -> None:
 
 
 CASES: dict[str, Case] = {"deleted-pod": campaign_with_a_deleted_pod, "hunt": hunt_with_a_loaded_image,
-                          "interruption": interruption, "missing-image": missing_image}
+                          "operator": hunt_of_an_operator, "interruption": interruption,
+                          "missing-image": missing_image}
