@@ -81,6 +81,14 @@ class HuntFeatures(unittest.TestCase):
     def test_a_namespace_can_be_deleted(self):
         self.assertIn("widgets neighbour/w is never deleted", self.disturb("needs-secret", "other-namespace@1"))
 
+    def test_the_objects_of_the_user_outlast_the_sample(self):
+        self.assertIn("secrets default/password is deleted with the custom resource", self.disturb("adopts", "none"))
+
+    def test_the_plan_none_runs_all_scenarios(self):
+        said = self.hunt(0, "sound", "--plan=none")
+        self.assertIn("the operator got through: creation, scaling, deletion", said)
+        self.assertEqual(self.ends(), {"widget.yaml none": "passed", "widget.yaml:spec.replicas none": "passed"})
+
     def test_a_dependency_may_come_late(self):
         self.assertIn("the number of ready pods stays 0, not 1", self.disturb("gives-up", "late-dependencies@1"))
 

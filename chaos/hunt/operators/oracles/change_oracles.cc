@@ -215,6 +215,14 @@ Findings Leaks(const Observation& at_start, const Observation& now) {
   return findings;
 }
 
+Findings Losses(const Observation& now) {
+  Findings findings;
+  for (const std::string& key : now.lost)
+    findings.push_back(AboutObject(rule::kDeletesForeign, key,
+                                   "is deleted with the custom resource, although the user has created it"));
+  return findings;
+}
+
 Findings Replacements(const Observation& before, const Observation& after) {
   Findings findings;
   for (const auto& [key, count] : after.replaced) {

@@ -43,6 +43,10 @@ std::string NewQuestion(const std::set<std::string>& before, const std::set<std:
 // The objects that the operator created for custom resources that are gone. Claims are kept by design.
 Findings Leaks(const Observation& at_start, const Observation& now);
 
+// The user's Secrets and ConfigMaps that have been deleted in this step, for example because the operator has adopted
+// them.
+Findings Losses(const Observation& now);
+
 // The objects that were replaced or deleted between two moments.
 Findings Replacements(const Observation& before, const Observation& after);
 

@@ -108,8 +108,12 @@ std::map<int, Findings> ProblemsWithoutFaults(const Scenario& scenario, const Ru
     seen.push_back(reference.General(run.steps[step].end));
     Findings& findings = problems[static_cast<int>(step)] =
         ProblemsOfStep(scenario.steps[step - 1], seen, reference.mask());
-    if (scenario.steps[step - 1].kind != Step::Kind::kDelete)
+    // The hunt itself deletes all objects of --objects. After a loss, the other problems are its consequences.
+    if (Findings losses = Losses(seen.back()); !losses.empty() && !scenario.name.empty()) {
+      findings = std::move(losses);
+    } else if (scenario.steps[step - 1].kind != Step::Kind::kDelete) {
       std::ranges::move(LostReadiness(scenario, seen), std::back_inserter(findings));
+    }
     for (const auto& [identity, update] : seen.back().wrong_updates) findings.push_back(update);
   }
   for (const Finding& missing : MissingPermissions(run)) {

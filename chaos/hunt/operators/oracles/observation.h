@@ -18,6 +18,7 @@ struct Observation {
   std::set<std::string> given;    // by the hunt
   std::set<std::string> written;  // by the operator, in the whole run so far
   std::set<std::string> created;  // likewise
+  std::set<std::string> lost;     // the user's objects that have been deleted in this step
   Counts replaced;                // the deletions so far of objects that had outlasted an earlier step
   Counts deleted;                 // the deletions so far that the operator has requested
   std::map<std::string, std::string> unready;    // the reason for each object that is not ready

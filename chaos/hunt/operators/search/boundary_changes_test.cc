@@ -39,9 +39,11 @@ std::vector<std::string> TriedChanges(const ChangeSelection& selection) {
 
 TEST(ChosenChanges, BeginWithSwitchesAndOtherSamplesAndLackEmptyDefaults) {
   const std::vector<std::string> texts = TriedChanges({});
-  EXPECT_EQ(
-      std::set(texts.begin(), texts.begin() + 4),
-      (std::set<std::string>{"spec.size: 5", "spec.tags: as in other.yaml", "spec.tls: {}", "spec.tls.enabled: true"}));
+  const auto first_boundary = std::ranges::find_if(texts, [](const std::string& text) {
+    return text.ends_with(": 0") || text.ends_with(": -1") || text.ends_with(" characters");
+  });
+  for (const char* text : {"spec.size: 5", "spec.tags: as in other.yaml", "spec.tls: {}", "spec.tls: a typical value"})
+    EXPECT_LT(std::ranges::find(texts, text), first_boundary) << text;
   EXPECT_EQ(std::ranges::count(texts, "spec.tags: []"), 0);
   EXPECT_EQ(std::ranges::count(TriedChanges({.fields = {"spec.tags"}}), "spec.tags: []"), 1);
 }

@@ -104,7 +104,7 @@ std::vector<ObjectChange> SelectedChanges(std::vector<ObjectChange> changes, con
   for (ObjectChange& each : changes) {
     const BoundaryChange& change = each.change;
     const int64_t depth = change.was_unset || !change.context.is_null() ? std::ranges::count(change.field, '.') : 0;
-    const int64_t turn = turns[each.name + " " + change.field + (change.context.is_null() ? "" : " in context")]++;
+    const int64_t turn = turns[each.name + " " + change.field + (change.is_typical ? " typical" : "")]++;
     // A user sets the inner fields that a sample has as much as any other.
     const bool is_deferred = change.is_embedded && !change.is_typical && (change.was_unset || turn > 0);
     // A switch in a list or an object that is unset has no valid neighbours.

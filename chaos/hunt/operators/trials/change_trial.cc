@@ -348,13 +348,16 @@ class ChangeTrial {
     if (has_many_keys || fresh.state.size() > before_.state.size()) {
       if (ChangeOutcome restarted = Restart(fresh); restarted.failed()) return restarted;
     }
-    if (added.empty()) {
+    const bool refers = !ReferentsOf(value, "", cluster_.place().env().Wall()).empty();
+    if (added.empty() && !refers) {
       BeginStep("the change is undone");
       if (cluster_.Replace(first.object, ChangedFields(wanted, BaseOf(first)), {}).ok()) NoteWhetherRestored(Settle());
       if (!is_dirty_) before_ = Seen();
       return cluster_.HasCrashed() ? Settle() : outcome;
     }
     ChangeOutcome removed = Remove(added);
+    if (const Findings lost = plan_.base.hunted.Unaccepted(Losses(Seen()), "", &accepted_); !lost.empty())
+      return {ChangeEnd::kNotUndone, lost, true};
     for (Finding& problem : removed.problems)
       problem.message = "after an object with the change is deleted, " + reports::Sentence(problem);
     return removed.failed() ? removed : outcome;

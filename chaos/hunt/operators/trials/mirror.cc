@@ -81,6 +81,10 @@ void Mirror::OnObject(const std::string& plural, const Value& old, const Value& 
     const bool matters = tracked_.contains(uid) || ((plural == "pods" || plural == kClaims) && !foreign_.contains(uid));
     if (matters && !is_of_job) ++history_.replaced[KeyOf(plural, old)];
   }
+  // An object whose content the operator has written is its own, although the user has named it.
+  const auto given = now.is_null() ? supporting_.find(uid) : supporting_.end();
+  if (given != supporting_.end() && given->second["data"] == old["data"] && !old["data"].empty())
+    history_.lost.insert(KeyOf(plural, old));
   if (plural == "pods" && now["metadata"]["ownerReferences"][0]["kind"] == Value("Job") && !IsForeign(now))
     history_.had_job_pods = true;
   const bool is_custom = IsCustomGroup(api::GroupVersionKind::Of(now).group);
@@ -106,6 +110,7 @@ void Mirror::BeginStep() {
   history_.warnings.clear();
   history_.wrong_updates.clear();
   history_.creations.clear();
+  history_.lost.clear();
   for (const auto& [name, informer] : informers_) {
     for (const auto& [key, object] : informer->objects()) settled_.insert(UidOf(object));
   }
@@ -131,6 +136,11 @@ std::string Mirror::JudgeMain(const std::string& key, const Value& object, Obser
   if (seen.status.size() > kLongestStatus)
     seen.status = seen.status.substr(0, seen.status.rfind('"', kLongestStatus)) + "...";
   return why;
+}
+
+void Mirror::NoteSupporting(const Value& object) {
+  foreign_.insert(UidOf(object));
+  supporting_.emplace(UidOf(object), object);
 }
 
 void Mirror::NoteWarning(const std::string& text) {

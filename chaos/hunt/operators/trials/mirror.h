@@ -41,7 +41,7 @@ class Mirror {
   // A custom resource of the scenario.
   void NoteGiven(const client::Resource& resource, const api::Value& object);
   // Any object that the hunt has created beside those.
-  void NoteSupporting(const api::Value& object) { foreign_.insert(object["metadata"]["uid"].str()); }
+  void NoteSupporting(const api::Value& object);
   // The same for one that is not compared, even if the operator writes to it.
   void NoteInstalled(const api::Value& object) {
     NoteSupporting(object);
@@ -83,6 +83,7 @@ class Mirror {
   std::set<std::string> settled_;
   std::set<std::string> tracked_;
   std::set<std::string> deleted_;
+  std::map<std::string, api::Value> supporting_;
   std::map<std::string, api::Value> created_;
   std::map<std::string, int64_t> versions_;
   std::map<std::string, Flattened> flattened_;

@@ -11,6 +11,7 @@ For each Widget in any namespace it keeps a Deployment and a Service, once the S
   shuffles         orders the variables of `config` anew after each start
   selects-all      selects the pods of all Widgets with each Service
   sweeps           deletes the Services of all Widgets with one of them, and does not create them again
+  adopts           becomes the owner of the user's Secret, which is then deleted with the Widget
   needs-secret     keeps its finalizer while the Secret is missing
   gives-up         does not look for a missing Secret again
   optimistic       reports Ready without regard to the pods
@@ -106,6 +107,10 @@ class WidgetOperator(Operator):
             return self.finalize(widget, has_secret)
         if FINALIZER not in meta.get("finalizers", []):
             self.patch(widget, {"metadata": {"finalizers": [FINALIZER]}})
+        if self.variant == "adopts" and has_secret and not old:
+            owner = {"apiVersion": widget["apiVersion"], "kind": "Widget", "name": meta["name"], "uid": meta["uid"]}
+            self.call("PATCH", f"{path_of(widget, 'secrets')}/{widget['spec']['secretName']}",
+                      {"metadata": {"ownerReferences": [owner]}})
         generation = meta["generation"]
         if self.variant == "overtaken" and old.get("observedGeneration") == generation and old["phase"] == "Ready":
             return None
