@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "reference/api/openapi/version_order.h"
 #include "reference/api/schema.h"
 #include "reference/client/resources.h"
 
@@ -69,12 +70,16 @@ std::optional<client::Resource> ResourceOfDefinition(const api::Value& definitio
   const bool established = std::ranges::any_of(conditions.items(), [](const api::Value& condition) {
     return condition["type"].AsString() == "Established" && condition["status"].AsString() == "True";
   });
+  // Another version may need a conversion webhook that does not work. Source: GetDeletableResources in kubernetes
+  // pkg/controller/garbagecollector, which takes the preferred versions.
+  std::string preferred;
   for (const api::Value& version : spec["versions"].items()) {
-    if (!established || !version["served"].AsBool()) continue;
-    return client::Resource{spec["group"].str(), version["name"].str(), spec["names"]["plural"].str(),
-                            spec["scope"].AsString() == "Namespaced"};
+    if (version["served"].AsBool() && (preferred.empty() || api::IsPreferredVersion(version["name"].str(), preferred)))
+      preferred = version["name"].str();
   }
-  return std::nullopt;
+  if (!established || preferred.empty()) return std::nullopt;
+  return client::Resource{spec["group"].str(), preferred, spec["names"]["plural"].str(),
+                          spec["scope"].AsString() == "Namespaced"};
 }
 
 std::optional<client::Resource> ResourceOfKind(const ClusterView& view, std::string_view api_version,

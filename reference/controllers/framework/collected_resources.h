@@ -23,7 +23,7 @@ std::vector<client::Resource> NamespacedResourcesOf(const ClusterView& view);
 std::optional<client::Resource> ResourceOfKind(const ClusterView& view, std::string_view api_version,
                                                std::string_view kind);
 
-// What a CustomResourceDefinition makes, in the first version that is served; nothing as long as none is.
+// The resource of a CRD in its preferred version, or nothing as long as no version is served.
 std::optional<client::Resource> ResourceOfDefinition(const api::Value& definition);
 
 }  // namespace kp::controllers

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "reference/api/codecs/yaml.h"
 #include "reference/client/resources.h"
 #include "reference/controllers/framework/test_view.h"
 
@@ -50,6 +51,16 @@ TEST(CollectedResources, AreAllThatAreStoredButEvents) {
   const auto has = [&](std::string_view plural) { return std::ranges::count(all, plural, &client::Resource::plural); };
   for (const char* plural : {"nodes", "pods"}) EXPECT_EQ(has(plural), 1) << "their metrics are computed";
   EXPECT_EQ(has("tokenreviews") + has("scales") + has("bindings"), 0);
+}
+
+TEST(ResourceOfDefinition, HasThePreferredVersionOfThoseThatAreServed) {
+  const api::Value definition = *api::ParseYaml(R"(
+spec:
+  versions: [{name: v1alpha1, served: true}, {name: v1beta1, served: true}, {name: v1, served: false}]
+status:
+  conditions: [{type: Established, status: "True"}]
+)");
+  EXPECT_EQ(ResourceOfDefinition(definition).value_or(client::Resource()).version, "v1beta1");
 }
 
 }  // namespace
