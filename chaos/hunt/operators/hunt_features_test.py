@@ -89,6 +89,14 @@ class HuntFeatures(unittest.TestCase):
         self.assertIn("the operator got through: creation, scaling, deletion", said)
         self.assertEqual(self.ends(), {"widget.yaml none": "passed", "widget.yaml:spec.replicas none": "passed"})
 
+    def test_an_error_that_is_only_logged_is_a_finding(self):
+        self.assertIn('reports that only in its log: the "sso" is illegal', self.disturb("logs-only", "none"))
+
+    def test_an_operator_may_poll_while_it_waits(self):
+        rules = self.out / "pods.yaml"
+        rules.write_text("- {pods: {app: widget}, ideal: true, ready: 1h}\n", encoding="utf-8")
+        self.assertIn("widget.yaml: not ready", self.hunt(4, "polls", SAMPLE, "--plan=none", f"--pod-rules={rules}"))
+
     def test_a_dependency_may_come_late(self):
         self.assertIn("the number of ready pods stays 0, not 1", self.disturb("gives-up", "late-dependencies@1"))
 

@@ -19,6 +19,25 @@ bool IsDataOrHistory(std::string_view key) {
          resource == "controllerrevisions" || resource == "jobs";
 }
 
+// "configmaps a/web-" for "configmaps a/web-5e6f7a8b", whose name has the hash of its content; otherwise "".
+std::string_view StemOfVersion(std::string_view key) {
+  constexpr size_t kShortestHash = 6;
+  const size_t begin = key.find_last_of("-.") + 1;
+  const std::string_view hash = key.substr(begin);
+  // Kubernetes leaves the vowels out of its hashes.
+  const bool is_hash = hash.size() >= kShortestHash && (hash.find_first_not_of("0123456789abcdef") == key.npos ||
+                                                        hash.find_first_of("aeiou/ ") == key.npos);
+  return is_hash && ResourceOfKey(key) == "configmaps" ? key.substr(0, begin) : "";
+}
+
+// Operators keep earlier versions of such an object, for pods that still use them and for rollbacks.
+bool IsAnotherVersion(const std::string& key, const State& state) {
+  const std::string_view stem = StemOfVersion(key);
+  return !stem.empty() && std::ranges::any_of(state, [&](const auto& other) {
+    return other.first != key && StemOfVersion(other.first) == stem;
+  });
+}
+
 // "spec.ports[].name" for "spec.ports[1].name".
 std::string WithoutIndexes(std::string_view field) {
   std::string plain;
@@ -132,6 +151,7 @@ Findings LastingEffects(const State& before, const State& changed, const State& 
   for (const std::string& key : KeysOfBoth(before, changed)) {
     const size_t count = CountIn(undone, key);
     if (IsDataOrHistory(key) || mask.contains({key, ""}) || count != CountIn(changed, key)) continue;
+    if (count > CountIn(before, key) && IsAnotherVersion(key, undone)) continue;
     if (count != CountIn(before, key)) {
       findings.push_back(count > CountIn(before, key) ? AboutObject(rule::kStillExists, key, "still exists")
                                                       : AboutObject(rule::kStillMissing, key, "is still missing"));
@@ -148,7 +168,7 @@ Findings IgnoredEffects(const State& before, const State& changed, const State& 
   for (const std::string& key : KeysOfBoth(before, created)) {
     const size_t count = CountIn(changed, key);
     if (IsDataOrHistory(key) || ResourceOfKey(key) == "pods" || mask.contains({key, ""})) continue;
-    if (count != CountIn(before, key)) continue;
+    if (count != CountIn(before, key) || (count > CountIn(created, key) && IsAnotherVersion(key, changed))) continue;
     if (count != CountIn(created, key)) {
       findings.push_back(count < CountIn(created, key)
                              ? AboutObject(rule::kNotCreated, key, "is not created, as it is for a new object")

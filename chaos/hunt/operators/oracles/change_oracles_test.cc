@@ -52,5 +52,15 @@ TEST(MostRefusedWrite, CountsInvalidWritesSinceTheLastSuccess) {
   EXPECT_EQ(MostRefusedWrite({{"PUT", "/a", 409}, {"DELETE", "/a", 404}}).times, 0);
 }
 
+TEST(LastingEffects, ExcludeEarlierVersionsOfAConfigMap) {
+  const auto lasting = [](const std::string& first, const std::string& added) {
+    const State both = {{first, {{}}}, {added, {{}}}};
+    return LastingEffects({{first, {{}}}}, both, both).size();
+  };
+  EXPECT_EQ(lasting("configmaps a/web-030d8f24", "configmaps a/web-e133a74d"), 0U);
+  EXPECT_EQ(lasting("configmaps a/web-server", "configmaps a/web-metrics"), 1U);
+  EXPECT_EQ(lasting("configmaps a/web-1", "configmaps a/web-2"), 1U);
+}
+
 }  // namespace
 }  // namespace kp::chaos::operators

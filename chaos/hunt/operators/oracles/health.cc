@@ -1,10 +1,12 @@
 #include "chaos/hunt/operators/oracles/health.h"
 
 #include <algorithm>
+#include <array>
 
 #include "chaos/hunt/operators/oracles/change_oracles.h"
 #include "chaos/hunt/operators/oracles/readiness.h"
 #include "chaos/hunt/operators/oracles/recovery.h"
+#include "chaos/hunt/operators/oracles/signature.h"
 
 namespace kp::chaos::operators {
 namespace {
@@ -78,6 +80,22 @@ Findings LostReadiness(const Scenario& scenario, const std::vector<Observation>&
   return {NotReady(now)};
 }
 
+// The hunt has no network and only the operator's own CRDs, so the errors that follow from that are not its fault.
+// text of: the libraries of Go
+Findings SilentFailure(const StepRecord& step) {
+  const Observation& seen = step.end;
+  const bool is_of_hunt =
+      std::ranges::any_of(std::array{"dial ", "no such ", "no matches for ", "connection ", "EOF", "timeout",
+                                     "deadline", "forbidden", "the server could not find", "has been modified"},
+                          [&](const char* words) { return step.lasting_error.contains(words); });
+  if (step.lasting_error.empty() || is_of_hunt || !seen.unready.empty() || !seen.unscripted.empty() ||
+      ReportsProblem({}, seen))
+    return {};
+  return {{.rule = rule::kFailsSilently,
+           .field = WithoutValues(step.lasting_error),
+           .message = "its reconciliation keeps failing, and it reports that only in its log: " + step.lasting_error}};
+}
+
 }  // namespace
 
 Findings ProblemsOfRestart(const Observation& at_start, const Observation& before, const Observation& now) {
@@ -114,6 +132,7 @@ std::map<int, Findings> ProblemsWithoutFaults(const Scenario& scenario, const Ru
     } else if (scenario.steps[step - 1].kind != Step::Kind::kDelete) {
       std::ranges::move(LostReadiness(scenario, seen), std::back_inserter(findings));
     }
+    if (findings.empty()) findings = SilentFailure(run.steps[step]);
     for (const auto& [identity, update] : seen.back().wrong_updates) findings.push_back(update);
   }
   for (const Finding& missing : MissingPermissions(run)) {

@@ -47,6 +47,8 @@ struct StepRecord {
   std::vector<std::string> crash;   // the name of a real container that has crashed, and its last lines
   std::vector<std::string> errors;  // that the operator has logged in this step, or since the first fault
   std::string failing_write;        // the last one, with its error, if it has failed
+  std::string lasting_error;        // that the operator has kept logging after the last change
+  int work_ms = 0;                  // until the last change
   int longest_pause_ms = 0;         // between two changes
 };
 

@@ -59,6 +59,7 @@ inline constexpr char kChangesForeign[] = "changes-foreign-object";
 inline constexpr char kLacksPermission[] = "lacks-permission";
 inline constexpr char kRefusedWrite[] = "refused-write";
 inline constexpr char kNeverConverges[] = "never-converges";
+inline constexpr char kFailsSilently[] = "fails-silently";
 inline constexpr char kPanics[] = "panics";
 inline constexpr char kExits[] = "exits";
 inline constexpr char kHangs[] = "hangs";

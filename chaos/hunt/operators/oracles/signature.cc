@@ -14,7 +14,8 @@ namespace {
 constexpr char kTrace[] = "trace-in-conditions";
 
 bool IsOfProcess(const Finding& problem) {
-  return problem.rule == rule::kPanics || problem.rule == rule::kExits || problem.rule == rule::kLacksPermission;
+  return problem.rule == rule::kPanics || problem.rule == rule::kExits || problem.rule == rule::kFailsSilently ||
+         problem.rule == rule::kLacksPermission;
 }
 
 // One piece of code usually handles all of a part: "spec.template.spec.containers[].resources" or "spec.ports".
@@ -47,6 +48,9 @@ std::string CauseOf(const Finding& problem, const std::string& owner) {
   if (const size_t at = role.find(owner); at != std::string::npos) role.erase(at, owner.size());
   const std::string_view resource = ResourceOfKey(problem.object);
   role = resource == "pods" || resource == kClaims ? "" : " " + WithoutValues(role);
+  // An operator that merges the user's labels and annotations into the earlier ones does so for all of its objects.
+  if (name == rule::kValueLasts && problem.field.contains("metadata.") && problem.field.contains(".example.invalid/"))
+    return "merged metadata";
   // A field that is not updated is not restored either, whichever step shows that.
   if (name == rule::kValueIgnored || name == rule::kValueLasts)
     return "stays " + std::string(resource) + " " + PartOf(problem.field) + role;

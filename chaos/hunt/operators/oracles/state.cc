@@ -100,6 +100,20 @@ bool IsOfRunOrKubernetes(const std::string& field) {
          (field.starts_with("metadata.ownerReferences") && field.ends_with(".uid"));
 }
 
+// Replaces words such as 10s, 1m2.5s and 340ms.
+std::string WithoutDurations(std::string_view text) {
+  std::string plain;
+  for (size_t at = 0; at < text.size();) {
+    const size_t end = std::min(text.find_first_of(" \"(),", at), text.size());
+    const std::string_view word = text.substr(at, end - at);
+    const bool is_duration = word.size() > 1 && std::isdigit(static_cast<unsigned char>(word[0])) != 0 &&
+                             word.contains('s') && word.find_first_not_of("0123456789.hmnµs") == std::string_view::npos;
+    plain.append(is_duration ? "<duration>" : word).append(text.substr(end, 1));
+    at = end + 1;
+  }
+  return plain;
+}
+
 std::string ValueIn(const Fields& fields, const std::string& field) {
   const auto found = fields.find(field);
   return found == fields.end() ? "nothing" : found->second;
@@ -212,6 +226,10 @@ Fields FieldsOf(bool custom, const Value& object) {
   std::erase_if(fields, [](const auto& field) {
     return field.first != "metadata.namespace" && IsOfRunOrKubernetes(field.first);
   });
+  // A message may say how long the work has taken.
+  for (auto& [field, text] : fields) {
+    if (field.starts_with("status.") && field.ends_with("essage")) text = WithoutDurations(text);
+  }
   // The generation depends on the number of writes, so only the status as a whole says whether it is current.
   std::erase_if(fields, [](const auto& field) { return field.first.ends_with("].observedGeneration"); });
   if (const auto observed = fields.find("status.observedGeneration"); observed != fields.end())

@@ -87,5 +87,13 @@ TEST(SingleFaults, AreAllFaultsAtAllMoments) {
   EXPECT_EQ(ToText(faults), "crash@1.1,crash@1.2,crash@3.1,slow-watch@1,slow-watch@2,slow-watch@3");
 }
 
+TEST(FieldsOf, LeaveTheDurationOutOfAMessage) {
+  const auto with = [](const char* message) {
+    return FieldsOf(true, api::Obj({{"status", api::Obj({{"message", message}})}}));
+  };
+  EXPECT_EQ(with("finished in 4s"), with("finished in 1m2.5s"));
+  EXPECT_NE(with("2 pods are ready"), with("3 pods are ready"));
+}
+
 }  // namespace
 }  // namespace kp::chaos::operators

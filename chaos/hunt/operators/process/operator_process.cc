@@ -58,6 +58,21 @@ bool IsError(std::string_view line) {
          line.starts_with("E0") || line.starts_with("E1") || line.starts_with("F0") || line.starts_with("F1");
 }
 
+// The error in a line of controller-runtime, whether that is in JSON, for a console or for klog; otherwise "".
+// text of: controller-runtime
+std::string FailureIn(std::string_view line) {
+  if (!line.contains("Reconciler error")) return "";
+  for (const std::string_view key : {R"("error":")", R"("error": ")", R"("error"=")", R"( err=")"}) {
+    const size_t at = line.find(key);
+    if (at == std::string_view::npos) continue;
+    std::string error;
+    for (size_t i = at + key.size(); i < line.size() && line[i] != '"' && error.size() < kLongestLastWords; ++i)
+      error += line[i] == '\\' && i + 1 < line.size() && line[i + 1] == '"' ? line[++i] : line[i];
+    return error;
+  }
+  return "";
+}
+
 // Times and the IDs of reconciliations differ between repetitions of one error.
 std::string WithoutDigits(std::string text) {
   std::erase_if(text, [](char c) { return std::isxdigit(static_cast<unsigned char>(c)) != 0; });
@@ -167,6 +182,7 @@ bool OperatorProcess::ReadOutput() {
   if (!panic_ && recent_.size() > kOutputKeptBytes) recent_.erase(0, recent_.size() - kOutputKeptBytes);
   recent_ += text;
   for (const std::string_view line : Split(text, '\n')) {
+    if (std::string failure = FailureIn(line); !failure.empty()) ++failures_, last_failure_ = std::move(failure);
     if (errors_.size() == kMostErrors || !IsMessage(line) || !IsError(line)) continue;
     const auto is_alike = [shape = WithoutDigits(WithoutStack(line))](const std::string& error) {
       return WithoutDigits(error) == shape;

@@ -50,6 +50,10 @@ class OperatorProcess {
   std::vector<std::string> Errors();
   bool has_logged_error() const { return has_logged_error_; }  // as of the last call of LastWords
 
+  // The reconciliations that controller-runtime has logged as failed, and the error of the last one.
+  int failures() const { return failures_; }
+  const std::string& last_failure() const { return last_failure_; }
+
  private:
   std::string OutputPath() const { return options_.directory + "/operator.output"; }
   // Appends to `recent_`. Returns false if there was nothing new.
@@ -63,6 +67,8 @@ class OperatorProcess {
   size_t bytes_read_ = 0;
   bool has_logged_error_ = false;
   std::string recent_;
+  int failures_ = 0;
+  std::string last_failure_;
   std::vector<std::string> errors_;
   std::optional<Panic> panic_;  // in `recent_`
 };

@@ -193,7 +193,7 @@ class ChangeSearch {
     }
     if (experiments.empty()) return BeginNext();
     Start(*subject, experiments, !selection_.change.empty(),
-          std::bind_front(&ChangeSearch::OnExplored, this, std::ref(*subject), experiments));
+          std::bind_front(&ChangeSearch::OnExplored, this, std::ref(*subject), subject->barren_runs, experiments));
   }
 
   void Start(const Subject& subject, const std::vector<ChangeExperiment>& experiments, bool is_careful,
@@ -211,10 +211,11 @@ class ChangeSearch {
                        });
   }
 
-  void OnExplored(Subject& subject, const std::vector<ChangeExperiment>& experiments, const ChangeRecord& record,
-                  Duration duration) {
-    subject.barren_runs = record.outcomes.empty() ? subject.barren_runs + 1 : 0;
-    if (subject.barren_runs > 0) search_.NoteSurprise(*subject.baseline->reference, record.run, subject.barren_runs);
+  // `barren_before` is the number of barren runs that the reference had learned from when this one began.
+  void OnExplored(Subject& subject, int barren_before, const std::vector<ChangeExperiment>& experiments,
+                  const ChangeRecord& record, Duration duration) {
+    subject.barren_runs = record.outcomes.empty() ? std::max(subject.barren_runs, barren_before + 1) : 0;
+    if (subject.barren_runs > 0) search_.NoteSurprise(*subject.baseline->reference, record.run, barren_before + 1);
     if (subject.barren_runs > kRepetitions + 1) {
       campaign_.claim().Doubt("before any change, " + reports::Sentence(record.run.problems.front()));
       return subject.waiting.clear();

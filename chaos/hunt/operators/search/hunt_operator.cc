@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <list>
 #include <tuple>
+#include <utility>
 
 #include "chaos/hunt/operators/search/fault_choice.h"
 #include "chaos/hunt/operators/search/fault_trial.h"
@@ -23,12 +24,12 @@ constexpr size_t kFaultsTogether = 3;
 constexpr int kMostRepeatedDraws = 1000;
 // The work with the lowest rank comes first. Each earlier piece of work of the same kind adds the penalty.
 constexpr int kRankOfSample = 1;
-constexpr int kRankOfChanges = 1;
+constexpr int kRankOfChanges = -4;  // so that a short hunt gets through the life cycle
 constexpr int kRankOfBystanders = 2;
 constexpr int kPenalty = 8;
 // A scenario begins with three long runs that mostly wait, so several can be under way. Each defers the others.
 constexpr int kScenariosPerCore = 2;
-constexpr int kRankOfWaiting = 1;
+constexpr int kRankOfWaiting = 4;
 
 class FaultSearch {
  public:
@@ -186,9 +187,10 @@ class FaultSearch {
       if (SelectsChange(sample) ? scenario.name != hunt_.scenario : IsReplay() || hunt_.scenario.ends_with(kCompletion))
         continue;
       scenario.job_pods = baseline.scenario.job_pods;
-      Offer(kRankOfChanges, sample.kind + scenario.name.substr(sample.name.size()), true, [this, scenario] {
-        LearnBaseline(search_, scenario, std::bind_front(&FaultSearch::OnBaseline, this, nullptr));
-      });
+      Offer(kRankOfChanges, sample.kind + " purpose " + std::to_string(std::to_underlying(scenario.purpose)), true,
+            [this, scenario] {
+              LearnBaseline(search_, scenario, std::bind_front(&FaultSearch::OnBaseline, this, nullptr));
+            });
     }
   }
 

@@ -114,6 +114,11 @@ Status OperatorSearch::Run(const std::function<void()>& add_more) {
 void OperatorSearch::Record(search::Trial trial, Hindrance hindrance) {
   if (Status recorded = campaign_.Record(std::move(trial)); !recorded.ok()) Abort(recorded);
   StopIfAllAlike(hindrance);
+  if (const auto minutes = campaign_.budget().Elapsed() / 1min; std::exchange(minutes_, minutes) != minutes) {
+    const search::Coverage coverage = campaign_.coverage();
+    Say("after " + std::to_string(minutes) + " min: " + std::to_string(coverage.tried) + " of " +
+        std::to_string(coverage.planned) + " trials so far");
+  }
 }
 
 void OperatorSearch::StopIfAllAlike(Hindrance hindrance) {

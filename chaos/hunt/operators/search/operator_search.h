@@ -103,6 +103,7 @@ class OperatorSearch {
   RunPool pool_;
   Status status_;
   bool has_described_ = false;
+  int64_t minutes_ = 0;  // at the last line of progress
   std::set<std::string> used_;
   std::set<std::string> denied_;
   std::set<std::string> unscripted_;

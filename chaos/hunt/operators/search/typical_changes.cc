@@ -135,6 +135,7 @@ class TypicalCollector {
     const Value fields = At(parent.base, parent.path);
     if (parent.path.size() >= kLongestPath) return;
     for (const auto& [key, member] : schema["properties"].members()) {
+      if (key.text() == "status" && schema["properties"].Has("spec")) continue;  // of an embedded object
       const CustomField field{parent.field.name, std::string(key.text()), member};
       const ExampleValue example = ExampleFor(field);
       Value context = SwitchedOn(fields, schema, key.text());

@@ -69,7 +69,8 @@ TEST(TypicalChanges, RecognizeFieldsOfKubernetesByNameOrShape) {
   EXPECT_EQ(changes.at("spec.proxyNodeSelector").pod_group, "spec.proxy");
   EXPECT_EQ(changes.at("spec.serviceType").edit.value, api::Value("NodePort"));
   EXPECT_EQ(changes.at("spec.type").edit.value, api::Value("typical"));
-  EXPECT_EQ(changes.at("spec.variables").edit.value, KubernetesExamples()["Container"][0]["env"]);
+  EXPECT_EQ(changes.at("spec.variables").edit.value,
+            Yaml("[{name: TYPICAL_ONE, value: one}, {name: TYPICAL_TWO, value: two}]"));
 }
 
 TEST(TypicalChanges, MountOnlyAVolumeThatExists) {

@@ -250,7 +250,9 @@ Value TypicalValue(const CustomField& field) {
   for (const auto& [name, member] : schema["properties"].members()) {
     // A reference is useless without its name, which is optional for historical reasons.
     const bool refers = name.text() == "name" && !ReferentFor(field.name, "name").empty();
-    if (refers || std::ranges::count(schema["required"].items(), Value(name.text())) > 0)
+    // A webhook or the operator often demands these, although the schema does not.
+    const bool is_needed = name.text() == "port" || name.text() == "host" || name.text() == "maxReplicas";
+    if (refers || is_needed || std::ranges::count(schema["required"].items(), Value(name.text())) > 0)
       object =
           object.With(name.text(), TypicalValue({field.name, std::string(name.text()), member.Without("default")}));
   }

@@ -35,7 +35,7 @@ ExampleValue ExampleFor(const CustomField& field);
 // A string, number or boolean other than `current`, which the field's name and schema suggest. Null for other types.
 api::Value TypicalScalar(const CustomField& field, const api::Value& current);
 
-// A value for a field that has none. An object gets only its required fields.
+// A value for a field that has none. An object gets only the fields that it needs.
 api::Value TypicalValue(const CustomField& field);
 
 }  // namespace kp::chaos::operators

@@ -110,12 +110,24 @@ class ChangeTrial {
   }
 
  private:
+  // The hunt itself writes the specification of a custom resource, and an operator's serializer may add defaults to it.
+  // The objects that an operator writes at its start, such as a report on the cluster, follow timers of their own.
+  Findings OfManaged(Findings effects) const {
+    std::erase_if(effects, [this](const Finding& each) {
+      return at_start_.written.contains(each.object) ||
+             (plain_.given.contains(each.object) && !each.field.starts_with("status"));
+    });
+    return effects;
+  }
+
   Observation Seen() const { return reference_.General(cluster_.step().end); }
 
   // In the creation without faults.
   Duration LongestPause() const {
     return std::chrono::milliseconds(reference_.run().steps[plan_.base.steps].longest_pause_ms);
   }
+
+  Duration Work() const { return std::chrono::milliseconds(reference_.run().steps[plan_.base.steps].work_ms); }
 
   // `title` heads its writes in the log.
   void BeginStep(const std::string& title) {
@@ -134,8 +146,8 @@ class ChangeTrial {
                                          timer + timer / 4),
                         .long_rest = long_rest,
                         .first_write = long_rest,
-                        .for_problems = is_careful ? patience_ : long_rest,
-                        .patience = patience_ + 4 * timer,
+                        .for_problems = is_careful ? patience_ : std::max(long_rest, std::min(Work(), patience_ / 2)),
+                        .patience = patience_ + 4 * timer + 2 * Work(),
                         .most_exits = 1,
                         .problems = std::move(problems)});
     log_.insert(log_.end(), cluster_.step().log.begin(), cluster_.step().log.end());
@@ -154,7 +166,14 @@ class ChangeTrial {
 
   // For a new object, which takes as long as the creation without faults.
   ChangeOutcome SettleNew(const std::string& what) {
-    ChangeOutcome outcome = Settle(nullptr, std::min(LongestPause(), kCarefulRest));
+    // An operator that meets a conflict pauses before it creates its other objects.
+    const auto is_incomplete = [this](const Observation& seen) {
+      return seen.running.size() < plain_.running.size() || ObjectsIn(seen.state) < ObjectsIn(plain_.state)
+                 ? Findings{Obstacle("some objects are missing")}
+                 : Findings();
+    };
+    ChangeOutcome outcome = Settle(is_incomplete, std::min(LongestPause(), kCarefulRest));
+    if (outcome.end == ChangeEnd::kNotUndone) outcome = {.reacted = true};
     if (outcome.failed()) outcome.problems[0].message.insert(0, "for a new object " + what + ", ");
     return outcome;
   }
@@ -272,16 +291,14 @@ class ChangeTrial {
   }
 
   bool HasEffect(const Observation& changed) const {
-    return std::ranges::any_of(Differences(before_.state, changed.state, reference_.mask()), [&](const Finding& each) {
-      return !changed.given.contains(each.object) || each.field.starts_with("status");
-    });
+    return !OfManaged(Differences(before_.state, changed.state, reference_.mask())).empty();
   }
 
   ChangeOutcome Undo(const Observation& changed, bool may_outlast) {
     const auto lasting = [&](const Observation& seen, Findings* accepted) {
       const Observation undone = reference_.General(seen);
       if (may_outlast || (ReportsProblem(changed, undone) && ReportsProblem(before_, undone))) return Findings();
-      Findings effects = LastingEffects(before_.state, changed.state, undone.state, reference_.mask());
+      Findings effects = OfManaged(LastingEffects(before_.state, changed.state, undone.state, reference_.mask()));
       // A claim of the change may stay unbound.
       const auto is_pod = [](const auto& each) { return ResourceOfKey(each.first) == "pods"; };
       const auto stuck = std::ranges::find_if(undone.unready, is_pod);
@@ -319,11 +336,11 @@ class ChangeTrial {
     outcome.had_effect = outcome.had_effect || HasEffect(fresh);
     if (created.end != ChangeEnd::kConverged || ReportsProblem(before_, fresh) || IsStunted(fresh, changed))
       return outcome;
-    Findings problems = IgnoredEffects(before_.state, changed.state, fresh.state, mask);
+    Findings problems = OfManaged(IgnoredEffects(before_.state, changed.state, fresh.state, mask));
     // The runs without faults cannot tell which values of a feature are random.
     if (!problems.empty() && create().end == ChangeEnd::kConverged) {
       mask.merge(DifferingFields(fresh.state, Seen().state));
-      problems = IgnoredEffects(before_.state, changed.state, fresh.state, mask);
+      problems = OfManaged(IgnoredEffects(before_.state, changed.state, fresh.state, mask));
     }
     if (changes.size() == 1 && !first.change.pod_group.empty() && !outcome.had_effect) {
       problems.push_back({.rule = rule::kNoEffect,

@@ -15,6 +15,7 @@ constexpr Duration kPauseOfTimer = 1500ms;
 constexpr Duration kLongestWork = 3s;
 // An operator may well loop while it sees an object that is gone.
 constexpr Duration kLongestStaleness = 2500ms;
+constexpr Duration kPauseOfRetry = 1s;
 constexpr int kStartupGrace = 3;
 // An operator may try a write a few times before it reports the error.
 constexpr int kTooManyRefusals = 5;
@@ -53,7 +54,8 @@ class OperatorCluster::Wait {
         seen_(cluster.step_.end) {}
 
   Ending Run() {
-    cluster_.step_.longest_pause_ms = 0;
+    cluster_.step_.longest_pause_ms = cluster_.step_.work_ms = 0;
+    cluster_.step_.lasting_error.clear();
     for (; Now() < begin_ + expected_.patience; cluster_.place_->Wait(kTick)) {
       if (std::optional<Ending> failure = KeepRunning()) return *failure;
       Look();
@@ -117,6 +119,8 @@ class OperatorCluster::Wait {
     if (std::exchange(last_path_, api_.last_new_path()) != api_.last_new_path()) changed_ = Now();
     if (std::exchange(last_write_, api_.last_write()) != api_.last_write() || api_.has_open_write()) written_ = Now();
     if (Now() - written_ >= kPauseOfTimer) paused_ = Now();
+    if (std::exchange(effective_, api_.effective_writes().size()) != effective_) effective_at_ = Now();
+    NoteFailures();
     if (std::exchange(version_, mirror.version()) == mirror.version()) return;
     Observation now = mirror.Observe();
     const bool is_same = now.state == seen_.state && now.unready == seen_.unready && now.replaced == seen_.replaced &&
@@ -124,6 +128,7 @@ class OperatorCluster::Wait {
     if (!is_same && cluster_.has_started_) {
       int& longest = cluster_.step_.longest_pause_ms;
       longest = std::max(longest, static_cast<int>(Millis(Now() - changed_)));
+      cluster_.step_.work_ms = static_cast<int>(Millis(Now() - begin_));
     }
     if (!is_same) changed_ = Now();
     seen_ = std::move(now);
@@ -131,6 +136,24 @@ class OperatorCluster::Wait {
     const auto [pods, ready] = mirror.Pods();
     population_.Add(ObjectsIn(seen_.state) + static_cast<size_t>(pods + ready), Now());
     problems_.reset();
+  }
+
+  // An operator retries with a growing delay, so a failure that long follows the last change will not go away.
+  void NoteFailures() {
+    const OperatorProcess& process = *cluster_.process_;
+    std::string& lasting = cluster_.step_.lasting_error;
+    if (Now() - changed_ < kPauseOfRetry) {
+      lasting.clear();
+      failures_ = process.failures();
+    } else if (process.failures() > failures_ && process.failures() >= first_failures_ + kTooManyRefusals) {
+      lasting = process.last_failure();
+    }
+  }
+
+  // An operator that waits for its pods may repeat writes that change nothing, until they are ready or answer.
+  bool IsPolling() const {
+    return (!seen_.unready.empty() || !seen_.unscripted.empty()) && Now() - effective_at_ >= kLongestWork &&
+           !EndsWithError(api_.writes());
   }
 
   const Findings& Problems() {
@@ -144,7 +167,7 @@ class OperatorCluster::Wait {
         seen_.unready.size() > expected_.tolerated_unready && !std::ranges::includes(before_.unready, seen_.unready);
     const Duration rest =
         is_unready || EndsWithError(api_.writes()) ? std::max(expected_.rest, expected_.long_rest) : expected_.rest;
-    if (quiet < rest || Now() - written_ < std::min(expected_.rest, kPauseOfTimer)) return false;
+    if (quiet < rest || (Now() - written_ < std::min(expected_.rest, kPauseOfTimer) && !IsPolling())) return false;
     if (!cluster_.place_->mirror().is_synced()) return false;
     if (api_.writes().empty() && quiet < expected_.first_write) return false;
     if (quiet < rest + kLongestWork && cluster_.process_->IsWorking()) return false;
@@ -176,7 +199,7 @@ class OperatorCluster::Wait {
     if (ObjectsIn(seen_.state) > expected_.most_objects) return Judged();
     if (population_.last_extreme() > half || api_.has_stale_watch()) return unfinished;
     const std::vector<ApiWrite>& writes = api_.writes();
-    if (paused_ > half || MostRefusedWrite(writes).times >= kTooManyRefusals) return Judged();
+    if (paused_ > half || IsPolling() || MostRefusedWrite(writes).times >= kTooManyRefusals) return Judged();
     if (writes.size() < kRestlessWrites) return unfinished;
     return {Trouble::kRestless,
             {{.rule = rule::kNeverConverges,
@@ -197,6 +220,10 @@ class OperatorCluster::Wait {
   Time started_ = begin_;
   Duration grace_{};
   Time paused_{};
+  size_t effective_ = 0;  // writes
+  Time effective_at_ = begin_;
+  const int first_failures_ = cluster_.process_->failures();
+  int failures_ = first_failures_;  // until shortly after the last change
   bool is_starting_ = !api_.last_new_path();
   std::optional<Time> last_path_;
   Time last_write_{};

@@ -180,7 +180,9 @@ void HuntCluster::OfferStorageClass(const std::string& name, bool is_default) {
 
 Status HuntCluster::EnsureNamespace(const std::string& name) {
   if (!namespaces_.insert(name).second) return Status::Ok();
-  (void)Post({client::kNamespaces, "", "", ""}, Obj({{"metadata", Obj({{"name", name}})}}));  // it may exist
+  const auto created = Post({client::kNamespaces, "", "", ""}, Obj({{"metadata", Obj({{"name", name}})}}));
+  if (!created.ok() && !created.error().IsAlreadyExists() && !client::IsUnreachable(created.error()))
+    return {Code::kInvalidArgument, created.error().message()};
   for (const Time end = env().Now() + kPodTime; env().Now() < end; Wait(kPollPeriod)) {
     if (!world_->At("/api/v1/namespaces/" + name + "/serviceaccounts/default").is_null()) return Status::Ok();
   }

@@ -40,7 +40,12 @@ void CollectReferences(const Value& value, std::string_view key, bool is_entry, 
 }
 
 // Puts the objects of other files that these refer to, directly or not, before them.
-Objects WithReferences(Objects objects, const Objects& all) {
+Objects WithReferences(Objects objects, Objects all) {
+  // Of several objects with one name, the first is taken.
+  std::ranges::stable_sort(all, {}, [&](const Value& other) {
+    return other["metadata"]["namespace"].AsString("default") !=
+           objects.back()["metadata"]["namespace"].AsString("default");
+  });
   std::set<std::string> names;
   std::set<std::string> kinds;
   for (const Value& object : objects) {
@@ -104,8 +109,8 @@ std::pair<std::string, Value> CommonChange(const std::string& key, const Value& 
 // The same for fields that serve only if the sample has no other of their kind.
 std::pair<std::string, Value> OtherChange(const std::string& key, const Value& value) {
   const std::string name = Lower(key);
-  for (const char* end :
-       {"clustersize", "replicacount", "nodecount", "instances", "shards", "workers", "parallelism"}) {
+  for (const char* end : {"clustersize", "replicacount", "replicascount", "shardscount", "nodecount", "instances",
+                          "shards", "workers", "parallelism"}) {
     if (value.is_int() && name.ends_with(end) && !name.starts_with("min") && !name.starts_with("max"))
       return {"replicas", value.AsInt() + 1};
   }
@@ -275,10 +280,10 @@ std::vector<Scenario> ChangeScenarios(const Sample& sample, const Value& stored,
       changes.contains("replicas") ? std::nullopt : NearestField(stored, schema, "replicas", TwoReplicas);
   if (of_component) changes.emplace("replicas", *of_component);
   std::vector<Scenario> scenarios;
-  for (const auto& [kind, purpose] : {std::pair("storage", Purpose::kExpansion),
-                                      {"replicas", Purpose::kScaling},
-                                      {"suspend", Purpose::kSuspension},
+  for (const auto& [kind, purpose] : {std::pair("replicas", Purpose::kScaling),
                                       {"image", Purpose::kUpdate},
+                                      {"storage", Purpose::kExpansion},
+                                      {"suspend", Purpose::kSuspension},
                                       {"resources", Purpose::kUpdate}}) {
     if (!changes.contains(kind)) continue;
     const FieldChange& change = changes[kind];

@@ -312,7 +312,8 @@ class Trial {
     } else if (step > 1) {
       const Duration pause = std::chrono::milliseconds(record_.steps[1].longest_pause_ms);
       expected.rest = std::max(rest, pause + pause / 4);
-      expected.patience = patience() + 4 * pause;
+      // A rolling update takes longer than the creation of all pods.
+      expected.patience = patience() + 4 * pause + 3 * std::chrono::milliseconds(record_.steps[1].work_ms);
     }
     if (step > 0 && At(step).kind == Kind::kDelete)
       expected.problems = [this, step](const Observation& seen) {
@@ -330,7 +331,7 @@ class Trial {
     return {.rest = plan_.bystanders.empty() && !IsRecovering() ? kStay : kRestOfStart,
             .long_rest = kLongStay,
             .for_problems = patience(),
-            .patience = patience(),
+            .patience = patience() + 2 * std::chrono::milliseconds(reference.run().steps[index].work_ms),
             .tolerated_unready = reference.run().steps[index].end.unready.size(),
             .most_exits = kMostExitsWithFaults,
             .problems = problems,

@@ -16,6 +16,8 @@ For each Widget in any namespace it keeps a Deployment and a Service, once the S
   gives-up         does not look for a missing Secret again
   optimistic       reports Ready without regard to the pods
   swallows         ignores an error when it creates the Service
+  logs-only        reports Ready, but keeps logging an error as controller-runtime does
+  polls            is sound too, and repeats a write that changes nothing while it waits for its pods
   overtaken        records a generation as done that it has not applied
 """
 
@@ -122,8 +124,11 @@ class WidgetOperator(Operator):
             time.sleep(1)
             current = self.call("GET", f"{path_of(widget, 'widgets', WIDGETS)}/{meta['name']}")
             generation = current["metadata"]["generation"]
+        if self.variant == "logs-only":
+            print('ERROR Reconciler error {"controller": "widget", "error": "the \\"sso\\" is illegal"}', flush=True)
         status = {"phase": phase, "observedGeneration": generation}
-        return self.patch(widget, {"status": status}, "/status") if status != old else None
+        is_due = status != old or (self.variant == "polls" and phase == "Pending")
+        return self.patch(widget, {"status": status}, "/status") if is_due else None
 
     def reconcile(self) -> None:
         for widget in self.call("GET", WIDGETS + "/widgets")["items"]:
