@@ -135,7 +135,8 @@ Status ParseHuntOperatorFlags(int argc, char** argv, HuntOperatorFlags& wanted) 
   if (!patience.ok() || *patience <= Duration(0)) return Wrong("--patience must be a duration, such as 20s");
   hunt.hunted.patience = *patience;
   if (Status faults = ParseFaults(wanted); !faults.ok()) return faults;
-  hunt.is_selective = wanted.IsReplay() || wanted.changes.is_explicit();
+  if (wanted.IsReplay() || wanted.changes.is_explicit())
+    hunt.selection = wanted.plan == "none" ? operators::Selection::kSteps : operators::Selection::kTrials;
   if (flags.Given("ready")) {
     const auto ready = operators::ReadyCondition::Compile(wanted.ready);
     if (!ready.ok()) return Wrong("--ready: " + ready.status().message());

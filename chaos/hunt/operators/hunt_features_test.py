@@ -57,6 +57,9 @@ class HuntFeatures(unittest.TestCase):
     def test_the_objects_of_a_feature_go_with_their_owner(self):
         self.assertIn("services default/w-metrics is left behind", self.change("leaks", "spec.metrics.enabled: true"))
 
+    def test_a_valid_value_must_not_make_an_invalid_object(self):
+        self.assertRegex(self.change("relabels", "metadata.labels: a typical value"), "refused .*spec.selector")
+
     def test_a_feature_needs_its_permissions(self):
         self.assertIn("lacks the permission to get poddisruptionbudgets",
                       self.change("needs-budget", "spec.metrics.enabled: true"))
@@ -65,7 +68,7 @@ class HuntFeatures(unittest.TestCase):
         flags = "--generate", "--embedded-fields=false", "--skip-fields=spec.nodeSelector.key,spec.tolerations[0]"
         said = self.hunt(1, "drops-setting", *flags, "--fields=spec.tolerations,spec.nodeSelector")
         self.assertIn("spec.tolerations reaches no pod", said)
-        self.hunt(4, "drops-setting", *flags, "--fields=spec.tolerations")
+        self.hunt(0, "drops-setting", *flags, "--fields=spec.tolerations,spec.replicas")
 
     def test_the_order_of_a_map_must_not_replace_pods(self):
         self.assertRegex(self.change("shuffles", "spec.config: a typical value"),

@@ -11,6 +11,7 @@
 namespace kp::chaos::operators {
 namespace {
 
+constexpr char kShared[] = "shared-object";
 constexpr char kTrace[] = "trace-in-conditions";
 
 bool IsOfProcess(const Finding& problem) {
@@ -45,15 +46,17 @@ std::string CauseOf(const Finding& problem, const std::string& owner) {
   if (name == rule::kNotRecreated || name == rule::kNotReverted || name == rule::kFightsDeletion) return name;
   if (IsOfProcess(problem) || name == rule::kRefusedWrite || name == rule::kNeverConverges) return "";
   std::string role = problem.object.substr(std::min(problem.object.find_last_of("/ ") + 1, problem.object.size()));
+  // An object that is not named after its owner usually serves others too.
+  if (name == rule::kLeftBehind && !role.contains(owner)) return kShared;
   if (const size_t at = role.find(owner); at != std::string::npos) role.erase(at, owner.size());
   const std::string_view resource = ResourceOfKey(problem.object);
   role = resource == "pods" || resource == kClaims ? "" : " " + WithoutValues(role);
   // An operator that merges the user's labels and annotations into the earlier ones does so for all of its objects.
   if (name == rule::kValueLasts && problem.field.contains("metadata.") && problem.field.contains(".example.invalid/"))
     return "merged metadata";
-  // A field that is not updated is not restored either, whichever step shows that.
+  // A field that is not updated is not restored either, whichever step and whichever kind of resource shows that.
   if (name == rule::kValueIgnored || name == rule::kValueLasts)
-    return "stays " + std::string(resource) + " " + PartOf(problem.field) + role;
+    return "stays " + std::string(resource) + " " + PartOf(problem.field);
   return problem.check + " " + SignatureOf(problem) + role;
 }
 
@@ -68,7 +71,7 @@ Findings WithCauses(Findings problems, const std::string& owner) {
 
 bool IsMinor(const Finding& problem) {
   return problem.rule == rule::kNotReverted || problem.rule == rule::kPodsNotUpdated || problem.cause == kPassedOn ||
-         problem.cause == kTrace;
+         problem.cause == kTrace || problem.cause == kShared || problem.cause == kInherited;
 }
 
 int GravityOf(const Finding& problem) {

@@ -17,6 +17,9 @@ std::string SignatureOf(const Finding& problem);
 
 // The cause of all invalid values that the operator merely passes on to Kubernetes.
 inline constexpr char kPassedOn[] = "passed-on";
+// The cause of all labels and annotations that objects keep after they were removed from the custom resource's
+// metadata.
+inline constexpr char kInherited[] = "inherited-metadata";
 
 // Gives each problem the cause by which it is recognized in other runs. `owner` is the name of the custom resource,
 // without which the names of its objects are the same in all samples.

@@ -282,6 +282,7 @@ class ChangeSearch {
   Findings Classified(const ObjectChange& change, Findings problems) const {
     for (Finding& problem : problems) {
       if (!selection_.is_explicit() && IsPassedOn(change, problem)) problem.cause = kPassedOn;
+      if (change.change.field.starts_with("metadata") && problem.rule == rule::kValueLasts) problem.cause = kInherited;
     }
     return WithCauses(std::move(problems), change.object["metadata"]["name"].str());
   }

@@ -251,7 +251,10 @@ class FaultSearch {
   }
 
   void JudgeLifeCycle() {
-    const auto is_met = [](const SharedBaseline& each) { return each->reference && each->unmet.empty(); };
+    // A sample for which the operator creates nothing says little about one that is stuck.
+    const auto is_met = [](const SharedBaseline& each) {
+      return each->reference && each->unmet.empty() && !each->reference->run().steps[1].end.created.empty();
+    };
     const auto stuck =
         std::ranges::find_if(examined_, [](const auto& each) { return each->reference && !each->unmet.empty(); });
     if (stuck != examined_.end() && std::ranges::none_of(examined_, is_met))

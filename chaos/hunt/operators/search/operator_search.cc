@@ -159,14 +159,18 @@ void OperatorSearch::NoteSurprise(Reference& reference, const RunRecord& run, in
   }
 }
 
-Findings OperatorSearch::WithSeverity(Findings problems) const {
-  if (hunt_.is_selective || !std::ranges::all_of(problems, IsMinor)) return problems;
+Findings OperatorSearch::WithSeverity(const Reproducer& found) const {
+  Findings problems = found.problems;
+  const bool has_trigger = !found.plan.empty() || !found.change.empty();
+  if (hunt_.selection == (has_trigger ? Selection::kTrials : Selection::kSteps) ||
+      !std::ranges::all_of(problems, IsMinor))
+    return problems;
   for (Finding& problem : problems) problem.severity = reports::Severity::kRisk;
   return problems;
 }
 
 std::string OperatorSearch::Report(Reproducer found) {
-  found.problems = WithSeverity(std::move(found.problems));
+  found.problems = WithSeverity(found);
   std::ranges::stable_sort(found.problems, {}, GravityOf);
   const std::string same_as = KnownAs(found.problems);
   if (same_as.empty()) {
@@ -181,7 +185,7 @@ std::string OperatorSearch::Report(Reproducer found) {
 }
 
 void OperatorSearch::Fail(const std::string& trial, const Reproducer& found, Duration duration) {
-  const Findings problems = WithSeverity(found.problems);
+  const Findings problems = WithSeverity(found);
   search::Trial failed{trial, problems[0].fails() ? search::End::kFailed : search::End::kPassed, "", duration};
   if (const std::string same_as = Report(found); !same_as.empty()) failed.Repeats(same_as, problems);
   Record(std::move(failed));

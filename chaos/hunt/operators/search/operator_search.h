@@ -13,6 +13,9 @@
 
 namespace kp::chaos::operators {
 
+// The part of a hunt that the user has named. In that part, even a minor finding is a failure.
+enum class Selection : unsigned char { kAll, kSteps, kTrials };
+
 struct OperatorHunt {
   HuntedOperator hunted;
   // Either the lists of --objects, or samples.
@@ -25,7 +28,7 @@ struct OperatorHunt {
   // Of the trials, this hunt makes those whose names hash to `shard`.
   int shard = 0;
   int shards = 1;
-  bool is_selective = false;  // the user has named the trial or its fields, so even a minor finding is a failure
+  Selection selection = Selection::kAll;
 };
 
 // The problems of one run, and what it takes to see them again.
@@ -91,7 +94,7 @@ class OperatorSearch {
   void NoteSurprise(Reference& reference, const RunRecord& run, int attempt);
 
  private:
-  Findings WithSeverity(Findings problems) const;
+  Findings WithSeverity(const Reproducer& found) const;
   void StopIfAllAlike(Hindrance hindrance);
   void Summarize();
   void SummarizePermissions();

@@ -99,7 +99,8 @@ class TypicalCollector {
     if (object_["spec"].is_object()) VisitFields({object_, {"spec"}, {"", "spec", schema["properties"]["spec"]}});
     for (const char* name : {"labels", "annotations"}) {
       const Value entries = ExampleFor({"", name, Value::EmptyObject()}).value;
-      Add({object_, {"metadata", name}}, Extended(object_["metadata"][name], entries, {}));
+      BoundaryChange* added = Add({object_, {"metadata", name}}, Extended(object_["metadata"][name], entries, {}));
+      if (added != nullptr) added->is_like_kubernetes = true;
     }
     return std::move(changes_);
   }

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "chaos/hunt/operators/oracles/health.h"
-#include "chaos/hunt/operators/shipped/installation.h"
+#include "chaos/hunt/operators/trials/changed_objects.h"
 #include "chaos/hunt/operators/trials/referents.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -18,26 +18,11 @@ constexpr Duration kQuickLongRest = 1500ms;
 constexpr Duration kCarefulRest = 4s;
 // A longer pause in the creation is taken for a timer of the operator, which any change may start.
 constexpr Duration kShortestTimer = 2s;
+constexpr int kRepeatedRefusals = 3;
 
 // By convention, an unset number of replicas leaves the current one to an autoscaler.
 bool MayOutlastItsUndoing(const ObjectChange* each) {
   return each->change.was_unset && Lower(each->change.field).ends_with("replicas");
-}
-
-// The top-level fields, the labels and the annotations of `to` that differ from those of `from`, by their paths.
-Value ChangedFields(const Value& from, const Value& to) {
-  std::vector<api::Member> fields;
-  for (const Value* object : {&from, &to}) {
-    for (const auto& [name, value] : object->members()) {
-      if (name.text() != "metadata" && name.text() != "status" && from.Get(name) != to.Get(name))
-        fields.push_back({name, to.Get(name)});
-    }
-  }
-  for (const std::string name : {"labels", "annotations"}) {
-    if (from["metadata"][name] != to["metadata"][name])
-      fields.push_back({std::string_view("metadata/" + name), to["metadata"][name]});
-  }
-  return Value::Object(std::move(fields));
 }
 
 // The custom resource as the changes find it.
@@ -62,10 +47,6 @@ ChangeEnd EndOf(Trouble trouble) {
       {Trouble::kExit, ChangeEnd::kCrashed},      {Trouble::kRefused, ChangeEnd::kRefused},
       {Trouble::kRestless, ChangeEnd::kRestless}, {Trouble::kDifferent, ChangeEnd::kNotUndone}};
   return kEnds.contains(trouble) ? kEnds.at(trouble) : ChangeEnd::kBusy;
-}
-
-bool IsSameResource(const Value& a, const Value& b) {
-  return a["kind"] == b["kind"] && a["metadata"]["name"] == b["metadata"]["name"];
 }
 
 class ChangeTrial {
@@ -231,24 +212,14 @@ class ChangeTrial {
     return 2 * of_others(cluster_.step()) <= of_others(reference_.run().steps[1]) && fresh.given.size() == 1;
   }
 
-  void ProvideReferents(const Value& object) {
-    HuntCluster& place = cluster_.place();
-    for (const Value& referent :
-         ReferentsOf(object["spec"], object["metadata"]["namespace"].str(), place.env().Wall())) {
-      // If it cannot be created, the operator meets a missing object, which it has to cope with too.
-      if (place.world().Get(referent).is_null() && place.world().Apply(referent).ok())
-        place.mirror().NoteInstalled(place.world().Get(referent));
-    }
-  }
-
   // Removes the changes that a dry run rejects or ignores. Returns the object with the others.
   Value Validated(const Value& original, std::vector<const ObjectChange*>& changes) {
     Value wanted = original;
     std::erase_if(changes, [&](const ObjectChange* each) {
       const Value candidate = each->change.edit.ApplyTo(wanted);
-      ProvideReferents(candidate);
+      objects_.ProvideReferents(candidate);
       const auto preview = cluster_.Replace(original, ChangedFields(original, candidate), {.dry_run = true});
-      if (preview.status().code() == Code::kInvalidArgument) rejected_.insert(each);
+      if (preview.status().code() == Code::kInvalidArgument) rejected_[each] = preview.status().message();
       if (!preview.ok() || ChangedFields(wanted, *preview).empty()) return true;
       wanted = *preview;
       return false;
@@ -265,6 +236,7 @@ class ChangeTrial {
     if (first.change.is_typical && all.size() == 1) log_.push_back(Shown(first));
     // The dry run has reached the operator's webhook.
     if (cluster_.HasCrashed()) return changes = all, Settle();
+    if (changes.empty() && all.size() == 1 && IsFixedAtCreation(first)) return changes = all, OnlyCreate(first);
     if (changes.empty() || !cluster_.Replace(original, ChangedFields(original, wanted), {}).ok())
       return {ChangeEnd::kInvalid};
     is_dirty_ = true;
@@ -277,6 +249,7 @@ class ChangeTrial {
         !first.change.is_typical && outcome.problems[0].rule == rule::kRefusedWrite)
       outcome = {.reacted = true, .had_effect = true, .declined = true};
     if (outcome.end != ChangeEnd::kConverged) return outcome;
+    if (Findings own = OwnInvalidWrite(first); !own.empty()) return {ChangeEnd::kRefused, std::move(own), true, true};
     BeginStep("the change is undone");
     // A change, such as that of a time to live, may have the object deleted.
     if (cluster_.Get(original).is_null()) return outcome;
@@ -288,6 +261,39 @@ class ChangeTrial {
     // By convention, a change of the metadata alone need not wake an operator.
     const bool is_compared = with_creation && !outcome.declined && !first.change.field.starts_with("metadata");
     return is_compared ? Create(changes, changed, outcome) : outcome;
+  }
+
+  // text of: the operator's webhook, or its rules of validation
+  bool IsFixedAtCreation(const ObjectChange& change) const {
+    const auto rejected = rejected_.find(&change);
+    const std::string why = rejected == rejected_.end() || !change.change.is_promising ? "" : Lower(rejected->second);
+    return why.contains("immutable") || why.contains("changed") || why.contains("modif") || why.contains("updated");
+  }
+
+  ChangeOutcome OnlyCreate(const ObjectChange& change) {
+    const Value wanted = change.change.edit.ApplyTo(BaseOf(change));
+    is_dirty_ = true;
+    if (Remove().end != ChangeEnd::kConverged || !CreateAs(change.object, wanted, "the change"))
+      return {.end = ChangeEnd::kInvalid, .declined = true};
+    ChangeOutcome outcome = SettleNew("with the change");
+    const Observation fresh = Seen();
+    outcome.had_effect = HasEffect(fresh);
+    return outcome.end == ChangeEnd::kConverged ? Leave(change, wanted, fresh, outcome) : outcome;
+  }
+
+  // If the value is certainly valid, an invalid object is the operator's own work, even if it reports the refusal. It
+  // may well decline a change that Kubernetes cannot apply, but it has chosen its selectors itself.
+  // text of: the API server
+  Findings OwnInvalidWrite(const ObjectChange& change) const {
+    const auto [write, times] = MostRefusedWrite(cluster_.api().writes());
+    const std::string& why = write.refusal;
+    const bool is_valid =
+        change.change.is_like_kubernetes || (change.change.is_promising && change.change.edit.value.is_bool());
+    const bool is_excused = why.contains("Required value") || why.contains("Forbidden") ||
+                            why.contains("may not change") ||
+                            (why.contains("immutable") && !why.contains("spec.selector"));
+    if (!is_valid || is_excused || times < kRepeatedRefusals || why.empty()) return {};
+    return {WriteIsRefused(write.method, write.path, write.status, why)};
   }
 
   bool HasEffect(const Observation& changed) const {
@@ -392,23 +398,9 @@ class ChangeTrial {
     return outcome.problems.empty() ? outcome : ChangeOutcome{ChangeEnd::kNotUndone, outcome.problems, true};
   }
 
-  // The custom resources as the scenario has applied them, without those that the last one of a sample merely needs.
-  std::vector<Value> OwnObjects() const {
-    const std::vector<Step>& steps = plan_.base.scenario.steps;
-    std::vector<Value> objects;
-    for (const Value& last : steps.back().objects) {
-      Value latest;
-      for (size_t i = 0; i < plan_.base.steps; ++i) {
-        for (const Value& object : steps[i].objects) latest = IsSameResource(object, last) ? object : latest;
-      }
-      if (IsCustomGroup(ApiGroupOf(latest))) objects.push_back(latest);
-    }
-    return plan_.base.scenario.name.empty() ? objects : std::vector{objects.back()};
-  }
-
   // Deletes the custom resources with all that was made for them. It fails if one of `added` is left behind.
   ChangeOutcome Remove(const std::set<std::string>& added = {}) {
-    const std::vector<Value> objects = OwnObjects();
+    const std::vector<Value>& objects = objects_.all();
     BeginStep("the object is deleted");
     const auto deletes = [this](const Value& object) { return cluster_.Delete(object).ok(); };
     if (!std::all_of(objects.rbegin(), objects.rend(), deletes)) return {ChangeEnd::kInvalid};
@@ -424,37 +416,14 @@ class ChangeTrial {
     Ending ending = cluster_.Await(gone);
     log_.insert(log_.end(), cluster_.step().log.begin(), cluster_.step().log.end());
     const bool has_prerequisites = plain_.given.size() > objects.size();
-    if (ending.trouble == Trouble::kNone && !has_prerequisites && DeleteLeftovers()) ending = cluster_.Await(gone);
+    if (ending.trouble == Trouble::kNone && !has_prerequisites && objects_.DeleteLeftovers(at_start_))
+      ending = cluster_.Await(gone);
     return {EndOf(ending.trouble), ending.problems, true};
   }
 
-  // Applies the custom resources again. The one that was stored as `stored` gets the fields of `wanted`.
   bool CreateAs(const Value& stored, const Value& wanted, const std::string& what) {
     BeginStep("a new object is created with " + what);
-    ProvideReferents(wanted);
-    const Value fields = ChangedFields(stored, wanted);
-    return std::ranges::all_of(OwnObjects(), [&](Value object) {
-      for (const auto& [name, value] : fields.members()) {
-        if (IsSameResource(object, stored) && !name.text().contains('/')) object = object.With(name.text(), value);
-      }
-      return cluster_.Apply(object).ok();
-    });
-  }
-
-  // Returns whether there were any.
-  bool DeleteLeftovers() {
-    HuntCluster& place = cluster_.place();
-    std::vector<Value> leftovers;
-    for (const Value& object : place.mirror().Created()) {
-      const auto ref = place.world().RefTo(object);
-      if (ref.ok() && !at_start_.created.contains(KeyOf(ref->resource.plural, object))) leftovers.push_back(object);
-    }
-    for (const auto& [key, claim] : place.mirror().All(std::string(kClaims))) {
-      if (cluster_.step().end.state.contains(KeyOf(kClaims, claim)))
-        leftovers.push_back(claim.With("apiVersion", "v1").With("kind", "PersistentVolumeClaim"));
-    }
-    for (const Value& object : leftovers) (void)place.world().Delete(object);
-    return !leftovers.empty();
+    return objects_.Create(stored, wanted);
   }
 
   OperatorCluster& cluster_;
@@ -462,14 +431,15 @@ class ChangeTrial {
   Findings& accepted_;
   const Reference& reference_;
   const Duration patience_;
+  ChangedObjects objects_{cluster_, plan_.base};
   Observation at_start_;
-  Observation plain_;             // the objects without any change or context
-  Observation before_;            // the next change
-  std::vector<std::string> log_;  // of the current experiment
-  std::set<const ObjectChange*> rejected_;
-  Value context_;                 // that the objects have
-  Value unreachable_;             // the last context with which they did not become healthy
-  bool is_dirty_ = false;         // the objects are not as they were created
+  Observation plain_;                                    // the objects without any change or context
+  Observation before_;                                   // the next change
+  std::vector<std::string> log_;                         // of the current experiment
+  std::map<const ObjectChange*, std::string> rejected_;  // with the reasons
+  Value context_;                                        // that the objects have
+  Value unreachable_;                                    // the last context with which they did not become healthy
+  bool is_dirty_ = false;                                // the objects are not as they were created
   bool names_namespace_ = false;  // the change may lead the operator out of the namespaces that it has rights in
 };
 

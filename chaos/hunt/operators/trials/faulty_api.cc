@@ -32,6 +32,12 @@ std::string PermissionFor(const ApiRequest& request) {
   return PermissionText(request.verb, request.ref.resource.group, request.resource());
 }
 
+// Admission also forbids writes, for example in a namespace that is being deleted.
+// text of: the API server
+bool IsDenial(const ApiRequest& request, int status, const std::string& message) {
+  return status == 403 && message.contains(" cannot " + request.verb + " resource ");
+}
+
 // "update status of notes default/hello"
 std::string LogLine(const ApiRequest& request, int status, const Value& response) {
   const client::ObjectRef& ref = request.ref;
@@ -145,13 +151,15 @@ Interception FaultyApi::Intercept(const transport::HttpRequest& request) {
     InterceptWrite({parsed, old, step_, static_cast<int>(writes_.size())}, chosen);
     return chosen;
   }
-  chosen.on_response = [this, parsed](int status) {
-    if (status == 403) ++denied_[PermissionFor(parsed)];
+  const bool is_event = ref.resource.plural == "events" && request.method != "GET";
+  chosen.on_response = [this, parsed, is_event](int status) {
+    if (status == 403 && !is_event) ++denied_[PermissionFor(parsed)];
     return true;
   };
-  if (ref.resource.plural == "events" && request.method != "GET") {
-    chosen.on_whole = [this](int, std::string_view body) {
+  if (is_event) {
+    chosen.on_whole = [this, parsed](int status, std::string_view body) {
       const Value event = ParsedOrNull(body);
+      if (IsDenial(parsed, status, event["message"].str())) ++denied_[PermissionFor(parsed)];
       if (event["type"] == Value("Warning"))
         mirror_.NoteWarning(event["reason"].str() + ": " + event["message"].str() + event["note"].str());
       return true;
@@ -198,9 +206,7 @@ void FaultyApi::InterceptWrite(const Write& write, Interception& chosen) {
 
 bool FaultyApi::OnWritten(const Write& write, int status, const Value& response) {
   const std::string message = status >= 300 ? response["message"].str() : "";
-  // text of: the API server
-  if (status == 403 && message.find(" cannot " + write.request.verb + " resource ") != std::string::npos)
-    ++denied_[PermissionFor(write.request)];
+  if (IsDenial(write.request, status, message)) ++denied_[PermissionFor(write.request)];
   // text of: the API server
   if (status == 403 && message.find("attempting to grant RBAC permissions") != std::string::npos)
     ++denied_["grant the permissions of one of its " + write.request.resource()];

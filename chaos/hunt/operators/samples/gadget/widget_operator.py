@@ -9,6 +9,7 @@ For each Widget in any namespace it keeps a Deployment and a Service, once the S
   needs-budget     creates a PodDisruptionBudget for that feature, but lacks the permission
   drops-setting    does not pass the tolerations on
   shuffles         orders the variables of `config` anew after each start
+  relabels         puts the Widget's labels into its selector, which cannot change, and reports the error
   selects-all      selects the pods of all Widgets with each Service
   sweeps           deletes the Services of all Widgets with one of them, and does not create them again
   adopts           becomes the owner of the user's Secret, which is then deleted with the Widget
@@ -86,7 +87,13 @@ class WidgetOperator(Operator):
         name = widget["metadata"]["name"]
         labels = {"app": "widget", "widget": name}
         selector = {"app": "widget"} if self.variant == "selects-all" else labels
-        deployment = self.keep_deployment(widget, labels)
+        own = widget["metadata"].get("labels", {}) if self.variant == "relabels" else {}
+        try:
+            deployment = self.keep_deployment(widget, labels | own)
+        except urllib.error.HTTPError as error:
+            if error.code == 422:
+                self.patch(widget, {"status": {"phase": "Error"}}, "/status")
+            raise
         if self.variant not in ("sweeps", "swallows") or "status" not in widget:
             with contextlib.suppress(*[urllib.error.HTTPError] * (self.variant == "swallows")):
                 self.keep(widget, path_of(widget, "services"), name, {"selector": selector, "ports": [{"port": 80}]})
