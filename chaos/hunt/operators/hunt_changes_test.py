@@ -60,7 +60,7 @@ class HuntChanges(unittest.TestCase):
 
     def test_finds_nothing_in_the_sound_operator(self) -> None:
         output = self.hunt(0, "sound", "--skip-fields=spec.text", "--duration=4m")
-        self.assertRegex(output, r"0 findings in 6 changes; the operator reacted to 6, 0 had no verdict, .* 0 were not")
+        self.assertRegex(output, r"0 findings in 9 changes; the operator reacted to 7, 0 had no verdict, .* 0 were not")
 
     def test_a_named_change_that_the_crd_rejects_passes(self) -> None:
         self.assertIn("the API server rejects the change", self.hunt(0, "sound", "--change=Note hello spec.size: -1"))

@@ -336,6 +336,12 @@ Findings Differences(const State& expected, const State& found, const Mask& mask
     for (const std::string& field : DifferingNames(wanted, there)) {
       const bool* masked = FindInMask(mask, key, field);
       if (masked != nullptr && (!*masked || HasValue(there, field) || !HasValue(wanted, field))) continue;
+      // The status of a condition is enough to say that it is missing.
+      const bool is_implied = field.starts_with("status.conditions[") &&
+                              (field.ends_with("].type") || field.ends_with("Time")) &&
+                              wanted.contains(field.substr(0, field.rfind('.')) + ".status") !=
+                                  there.contains(field.substr(0, field.rfind('.')) + ".status");
+      if (is_implied) continue;
       const std::string actual = ShownValue(ValueIn(there, field), ValueIn(wanted, field));
       const std::string usual =
           masked == nullptr ? ShownValue(ValueIn(wanted, field), ValueIn(there, field)) : "a value";

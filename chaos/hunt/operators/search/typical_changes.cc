@@ -170,6 +170,7 @@ class TypicalCollector {
     const Value& schema = place.field.schema;
     const Value current = At(place.base, place.path);
     const bool has_fields = schema.Has("properties") || schema["items"].Has("properties");
+    if (current.empty() && NeedsMoreThanAValue(place.field)) return;
     if (place.is_embedded && (!has_fields || current.empty()) && place.field.name != "metadata") return;
     if (const Value scalar = TypicalScalar(place.field, current); !scalar.is_null()) return void(Add(place, scalar));
     if (!has_fields && !current.is_object())

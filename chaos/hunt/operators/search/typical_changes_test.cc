@@ -73,6 +73,12 @@ TEST(TypicalChanges, RecognizeFieldsOfKubernetesByNameOrShape) {
             Yaml("[{name: TYPICAL_ONE, value: one}, {name: TYPICAL_TWO, value: two}]"));
 }
 
+TEST(TypicalChanges, InventNoValueForAFieldOfKubernetes) {
+  const auto changes = TypicalByField("{}", "{runtimeClassName: {type: string}, preemptionPolicy: {type: string}}");
+  EXPECT_FALSE(changes.contains("spec.runtimeClassName"));
+  EXPECT_EQ(changes.at("spec.preemptionPolicy").edit.value, api::Value("Never"));
+}
+
 TEST(TypicalChanges, MountOnlyAVolumeThatExists) {
   const std::string list = "{type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}}";
   EXPECT_FALSE(TypicalByField("{}", "{volumeMounts: " + list + "}").contains("spec.volumeMounts"));

@@ -5,6 +5,7 @@
 
 #include "chaos/hunt/operators/trials/referents.h"
 #include "reference/api/codecs/yaml.h"
+#include "reference/api/schema.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::operators {
@@ -138,11 +139,24 @@ bool HasShapeOf(const Value& value, const Value& schema) {
   return IsKubernetesType(type) && (object.size() > 1 || !object.Has("name")) && object.is_object();
 }
 
+// The field of a pod, a container or a Service whose name this one repeats; null if there is none.
+const api::Field* BuiltinFieldLike(const std::string& name) {
+  constexpr size_t kShortestTelling = 9;  // shorter names, such as "image" and "hostname", mean other things too
+  for (const char* type : {"PodSpec", "Container", "ServiceSpec"}) {
+    for (const api::Field& field : api::BuiltinRegistry().FindMessage("io.k8s.api.core.v1", type)->fields) {
+      if (field.name.size() >= kShortestTelling && Lower(name).ends_with(Lower(field.name))) return &field;
+    }
+  }
+  return nullptr;
+}
+
 Value TypicalString(const CustomField& field) {
   const std::string name = Lower(field.name);
   if (field.schema["format"] == Value("date-time")) return "2025-01-02T00:00:00Z";
   if (field.schema["format"] == Value("byte")) return Base64Encode(kTypical);
   if (const std::string_view referent = ReferentFor(field.parent, field.name); !referent.empty()) return referent;
+  if (const api::Field* builtin = BuiltinFieldLike(field.name); builtin != nullptr && !builtin->enum_values.empty())
+    return builtin->enum_values.front();
   for (const auto& [end, value] : kStrings) {
     if (name.ends_with(end) && (end.size() > 2 || field.name.ends_with("IP") || name == end)) return value;
   }
@@ -213,6 +227,12 @@ ExampleValue ExampleFor(const CustomField& field) {
     }
   }
   return by_shape;
+}
+
+bool NeedsMoreThanAValue(const CustomField& field) {
+  const api::Field* builtin = BuiltinFieldLike(field.name);
+  const bool is_text = builtin != nullptr && (builtin->type == api::FieldType::kString || builtin->message != nullptr);
+  return is_text && builtin->enum_values.empty() && ReferentFor(field.parent, field.name).empty();
 }
 
 Value TypicalScalar(const CustomField& field, const Value& current) {

@@ -32,6 +32,10 @@ struct ExampleValue {
 
 ExampleValue ExampleFor(const CustomField& field);
 
+// Whether Kubernetes has such a field, for which an invented value is wrong. A runtimeClassName needs its runtime, for
+// example, and a readiness gate needs its controller. The caller has to look for an example first.
+bool NeedsMoreThanAValue(const CustomField& field);
+
 // A string, number or boolean other than `current`, which the field's name and schema suggest. Null for other types.
 api::Value TypicalScalar(const CustomField& field, const api::Value& current);
 

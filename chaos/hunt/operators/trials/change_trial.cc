@@ -41,6 +41,13 @@ std::string Shown(const ObjectChange& each) {
   return text + " **";
 }
 
+// Kubernetes itself does not replace an unready pod in a rolling update. Source: kubernetes.io, StatefulSets, "Forced
+// rollback".
+bool AwaitsForcedRollback(const std::string& pod, const State& state) {
+  const auto set = state.find("statefulsets" + pod.substr(pod.find(' '), pod.rfind('-') - pod.find(' ')));
+  return set != state.end() && Merged(set->second)["spec.updateStrategy.type"] == R"("RollingUpdate")";
+}
+
 ChangeEnd EndOf(Trouble trouble) {
   static const std::map<Trouble, ChangeEnd> kEnds = {
       {Trouble::kNone, ChangeEnd::kConverged},    {Trouble::kPanic, ChangeEnd::kCrashed},
@@ -306,7 +313,9 @@ class ChangeTrial {
       if (may_outlast || (ReportsProblem(changed, undone) && ReportsProblem(before_, undone))) return Findings();
       Findings effects = OfManaged(LastingEffects(before_.state, changed.state, undone.state, reference_.mask()));
       // A claim of the change may stay unbound.
-      const auto is_pod = [](const auto& each) { return ResourceOfKey(each.first) == "pods"; };
+      const auto is_pod = [&](const auto& each) {
+        return ResourceOfKey(each.first) == "pods" && !AwaitsForcedRollback(each.first, undone.state);
+      };
       const auto stuck = std::ranges::find_if(undone.unready, is_pod);
       if (stuck != undone.unready.end() && before_.unready.empty()) {
         effects.insert(effects.begin(), {.rule = rule::kDoesNotRecover,
