@@ -6,6 +6,7 @@
 
 #include "chaos/hunt/operators/search/typical_values.h"
 #include "reference/api/codecs/json.h"
+#include "reference/api/quantity.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::operators {
@@ -234,9 +235,16 @@ Value AllowingAt(const Value& schema, std::string_view field, std::string_view l
                                         : schema.With("additionalProperties", member);
 }
 
+// An operator may store the sample's 2000m as 2. Without a unit, it may be a version.
+bool IsSameAmount(const Value& stored, const Value& sample) {
+  const auto a = api::Quantity::Of(stored);
+  const auto b = api::Quantity::Of(sample);
+  return a.ok() && b.ok() && *a == *b && (sample.AsString().ends_with('m') || sample.AsString().ends_with('i'));
+}
+
 void AddChangesToward(const Value& own, const Value& other, FieldChange edit, const std::string& name,
                       std::vector<BoundaryChange>& changes) {
-  if (own == other) return;
+  if (own == other || IsSameAmount(own, other)) return;
   if (!own.is_object() || !other.is_object()) {
     edit.value = other;
     const std::string label = other.is_array() || other.is_object() ? "as in " + name : api::ToJson(other);

@@ -110,7 +110,7 @@ std::vector<ObjectChange> SelectedChanges(std::vector<ObjectChange> changes, con
     // A switch in a list or an object that is unset has no valid neighbours.
     const bool leads = change.is_promising && (change.is_typical || change.edit.Field() == change.field);
     // Operators handle features and the settings of Kubernetes with code of their own, and pass most values on.
-    const bool is_passed_on = change.is_typical && !change.edit.value.is_bool() && change.edit.value.size() == 0 &&
+    const bool is_passed_on = change.is_typical && (change.edit.value.is_string() || change.edit.value.is_number()) &&
                               !change.is_like_kubernetes;
     const int64_t rank = depth + 3 * turn + (is_deferred ? kRankOfEmbedded : 0) + (is_passed_on ? 1 : 0) -
                          (change.is_like_kubernetes && !change.is_embedded ? 1 : 0);

@@ -72,7 +72,7 @@ Value Extended(Value current, const Value& value, const Value& schema) {
     if (std::ranges::count(current.items(), item) == 0) current = current.Append(item);
   }
   for (const auto& [key, member] : value.members()) current = current.With(key.text(), member);
-  return value.size() > 0 ? current : value;
+  return value.is_array() || value.is_object() ? current : value;
 }
 
 // A further entry like the first, such as another group of workers. Null if the entries have no names.

@@ -219,7 +219,7 @@ ExampleValue ExampleFor(const CustomField& field) {
         return {Fits(example, field.schema) ? example : Value()};
       for (const auto& [name, value] : example.members()) {
         if (!Fits(value, field.schema)) continue;
-        const bool is_distinct = !value.is_string() ? value.size() > 0 : value.AsString().starts_with(kTypical);
+        const bool is_distinct = value.is_array() || value.is_object() || value.AsString().starts_with(kTypical);
         if (RepeatsName(field, type.text(), name.text()))
           return {value, std::string(name.text()), is_of_pod && is_distinct};
         if (by_shape.value.is_null() && HasShapeOf(value, field.schema)) by_shape.value = value;

@@ -370,7 +370,8 @@ class ChangeTrial {
 
   // Ends an experiment whose new object has the change. An update costs less than another creation, but the objects
   // that the change has added also have to go with their owner.
-  ChangeOutcome Leave(const ObjectChange& first, const Value& wanted, const Observation& fresh, ChangeOutcome outcome) {
+  ChangeOutcome Leave(const ObjectChange& first, const Value& wanted, const Observation& fresh,
+                      const ChangeOutcome& outcome) {
     std::set<std::string> added;
     for (const auto& [key, objects] : fresh.state) {
       if (!before_.state.contains(key) && ResourceOfKey(key) != "secrets") added.insert(key);
