@@ -31,7 +31,8 @@ lws:
 jobset: {sample: jobset.yaml, findings: []}
 prometheus:
   sample: prometheus.yaml
-  accepted: ["prometheus-* is missing", "prometheuses *: status."]
+  # Its documented permissions do not include watching Services, so only the next reconciliation restores one.
+  accepted: ["prometheus-* is missing", "prometheuses *: status.", "services */prometheus-operated is not created again"]
   findings:
   - id: recreation-is-missed
     shows: statefulsets * is missing
@@ -39,6 +40,8 @@ prometheus:
 mpi: {sample: v2beta1/pi/pi.yaml, findings: []}
 agent-sandbox:
   sample: manual-pdb/sandboxclaim.yaml
+  # This finding of neighbour@1 is false: the second claim takes a Sandbox from the shared pool, and is deleted with it.
+  accepted: ["secure-warmpool-* is needlessly replaced"]
   findings:
   - id: network-policy-is-refused
     shows: networkpolicies/* is refused repeatedly
