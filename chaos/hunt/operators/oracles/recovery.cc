@@ -159,6 +159,8 @@ Findings AfterNeighbour(const Observation& usual, const Observation& seen, const
   for (Finding& each : Replacements(usual, seen)) {
     if (usual.state.contains(each.object) || usual.running.contains(each.object)) findings.push_back(std::move(each));
   }
+  // The copy may rightly use up objects of another custom resource of the sample, such as a pool.
+  if (usual.given.size() > 1) std::erase_if(findings, [](const Finding& each) { return each.object.contains('*'); });
   const std::string spec = api::ToJson(sample["spec"]);
   const auto is_named = [&](const Finding& each) {
     const std::string name = each.object.substr(each.object.find_last_of("/ ") + 1);

@@ -79,6 +79,14 @@ TEST(Recovery, ANeighbourSharesTheObjectsThatTheSampleNames) {
   EXPECT_EQ(RulesIn(AfterNeighbour(usual, {}, {}, sample("front"))), Rules{});
 }
 
+TEST(Recovery, ANeighbourMayUseUpThePodsOfAPool) {
+  Observation usual{.given = {"claims a/first"}, .running = {{"pods a/pool-*", "web:1"}}};
+  const Observation seen{.replaced = {{"pods a/pool-*", 1}}};
+  EXPECT_EQ(RulesIn(AfterNeighbour(usual, seen, {}, {})), Rules{rule::kNeedlesslyReplaced});
+  usual.given.insert("pools a/pool");
+  EXPECT_EQ(RulesIn(AfterNeighbour(usual, seen, {}, {})), Rules{});
+}
+
 TEST(Purpose, OfAnExpansionIsALargerClaim) {
   const auto with = [](const char* size) {
     return WithObject("persistentvolumeclaims a/data-0", {{"spec.resources.requests.storage", size}});

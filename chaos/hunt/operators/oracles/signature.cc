@@ -55,8 +55,11 @@ std::string CauseOf(const Finding& problem, const std::string& owner) {
   if (name == rule::kValueLasts && problem.field.contains("metadata.") && problem.field.contains(".example.invalid/"))
     return "merged metadata";
   // A field that is not updated is not restored either, whichever step and whichever kind of resource shows that.
-  if (name == rule::kValueIgnored || name == rule::kValueLasts)
-    return "stays " + std::string(resource) + " " + PartOf(problem.field);
+  // An operator usually updates all of a Service or none of it, but compares a workload part by part.
+  if (name == rule::kValueIgnored || name == rule::kValueLasts) {
+    const bool is_whole = name == rule::kValueIgnored && (resource == "services" || resource == "ingresses");
+    return "stays " + std::string(resource) + (is_whole ? role : " " + PartOf(problem.field));
+  }
   return problem.check + " " + SignatureOf(problem) + role;
 }
 

@@ -40,8 +40,6 @@ prometheus:
 mpi: {sample: v2beta1/pi/pi.yaml, findings: []}
 agent-sandbox:
   sample: manual-pdb/sandboxclaim.yaml
-  # This finding of neighbour@1 is false: the second claim takes a Sandbox from the shared pool, and is deleted with it.
-  accepted: ["secure-warmpool-* is needlessly replaced"]
   findings:
   - id: network-policy-is-refused
     shows: networkpolicies/* is refused repeatedly
