@@ -100,6 +100,10 @@ class HuntFeatures(unittest.TestCase):
         rules.write_text("- {pods: {app: widget}, ideal: true, ready: 1h}\n", encoding="utf-8")
         self.assertIn("widget.yaml: not ready", self.hunt(4, "polls", SAMPLE, "--plan=none", f"--pod-rules={rules}"))
 
+    def test_an_operator_that_waits_for_its_database_has_no_verdict(self):
+        said = self.hunt(4, "asks-database", SAMPLE, "--plan=none")
+        self.assertIn("this is no finding, because the operator is cut off from its pods", said)
+
     def test_a_dependency_may_come_late(self):
         self.assertIn("the number of ready pods stays 0, not 1", self.disturb("gives-up", "late-dependencies@1"))
 

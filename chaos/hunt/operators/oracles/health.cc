@@ -98,6 +98,12 @@ Findings SilentFailure(const StepRecord& step) {
 
 }  // namespace
 
+bool MayBeBlocked(const RunRecord& run, const Findings& problems) {
+  return run.is_cut_off && !problems.empty() && std::ranges::all_of(problems, [](const Finding& each) {
+           return each.rule == rule::kNeverDeleted || each.rule == rule::kValueIgnored || each.rule == rule::kDiffers;
+         });
+}
+
 Findings ProblemsOfRestart(const Observation& at_start, const Observation& before, const Observation& now) {
   Findings findings = Replacements(before, now);
   std::ranges::move(ChangesByRestart(at_start, before, now), std::back_inserter(findings));

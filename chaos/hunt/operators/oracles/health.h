@@ -19,6 +19,10 @@ Findings MissingPermissions(const Counts& denied, int least);
 std::map<int, Findings> ProblemsWithoutFaults(const Scenario& scenario, const RunRecord& run,
                                               const Reference& reference);
 
+// Whether the operator may merely be blocked on a connection to a pod that speaks no HTTP, and so has not done its
+// work.
+bool MayBeBlocked(const RunRecord& run, const Findings& problems);
+
 // The objects that a restart of the operator has replaced or changed.
 Findings ProblemsOfRestart(const Observation& at_start, const Observation& before, const Observation& now);
 

@@ -44,6 +44,10 @@ std::string CauseOf(const Finding& problem, const std::string& owner) {
   if (IsTrace(problem)) return kTrace;
   // One decision of the author is behind all of these.
   if (name == rule::kNotRecreated || name == rule::kNotReverted || name == rule::kFightsDeletion) return name;
+  // One rule of Kubernetes, such as that a probe has one handler, is broken in many fields by the same code.
+  // text of: the API server
+  if (const size_t at = problem.field.find(": Forbidden: "); name == rule::kRefusedWrite && at != std::string::npos)
+    return name + problem.field.substr(at);
   if (IsOfProcess(problem) || name == rule::kRefusedWrite || name == rule::kNeverConverges) return "";
   std::string role = problem.object.substr(std::min(problem.object.find_last_of("/ ") + 1, problem.object.size()));
   // An object that is not named after its owner usually serves others too.
@@ -73,8 +77,9 @@ Findings WithCauses(Findings problems, const std::string& owner) {
 }
 
 bool IsMinor(const Finding& problem) {
-  return problem.rule == rule::kNotReverted || problem.rule == rule::kPodsNotUpdated || problem.cause == kPassedOn ||
-         problem.cause == kTrace || problem.cause == kShared || problem.cause == kInherited;
+  return problem.rule == rule::kNotReverted || problem.rule == rule::kFailsSilently ||
+         problem.rule == rule::kPodsNotUpdated || problem.cause == kPassedOn || problem.cause == kTrace ||
+         problem.cause == kShared || problem.cause == kInherited;
 }
 
 int GravityOf(const Finding& problem) {

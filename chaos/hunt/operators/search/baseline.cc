@@ -161,6 +161,10 @@ class BaselineJudge {
         search_.Say("  this panic is no finding, because it followed a default answer to " + *run.unscripted.begin());
         return;
       }
+      if (MayBeBlocked(run, run.problems)) {
+        search_.Say("  this is no finding, because the operator is cut off from its pods");
+        return;
+      }
       // An operator that keeps trying a forbidden request has no other bug for that reason.
       const Findings missing = run.trouble == Trouble::kPanic ? Findings() : MissingPermissions(run);
       if (run.trouble == Trouble::kPanic || recurs)
@@ -176,7 +180,8 @@ class BaselineJudge {
     }
     for (const auto& [step, found] : common) {
       const std::vector<StepRecord>& steps = runs_[0].steps;
-      const std::string question = step > 1 ? NewQuestion(steps[1].end, steps[static_cast<size_t>(step)].end) : "";
+      std::string question = step > 1 ? NewQuestion(steps[1].end, steps[static_cast<size_t>(step)].end) : "";
+      if (question.empty() && MayBeBlocked(runs_[0], found)) question = "a connection";
       if (found.empty() || question.empty() || found == MissingPermissions(runs_[0])) {
         Report(runs_[0], step, found);
         continue;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/hunt/operators/oracles/change_oracles.h"
+#include "chaos/hunt/operators/oracles/health.h"
 #include "chaos/hunt/operators/oracles/purpose.h"
 #include "chaos/hunt/operators/oracles/signature.h"
 #include "chaos/hunt/operators/search/story.h"
@@ -86,6 +87,8 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
     if (!run.has_finding()) return FinishWithoutVerdict(End::kUndecided, problem);
     if (run.trouble == Trouble::kPanic && !NewQuestion(baseline_->reference->run().unscripted, run.unscripted).empty())
       return FinishWithoutVerdict(End::kUndecided, "after a default answer of a pod, " + problem);
+    if (MayBeBlocked(run, run.problems))
+      return FinishWithoutVerdict(End::kUndecided, "while the operator is cut off from its pods, " + problem);
     finding_ = ReproducerAt(scenario_, run.troubled_step,
                             search_.Unaccepted(run.problems, scenario_.MomentOf(run.troubled_step)));
     if (finding_.problems.empty()) return Finish(End::kPassed);
@@ -206,7 +209,8 @@ void CompareWithNewObject(OperatorSearch& search, const std::shared_ptr<Baseline
   search.Start(plan, [&search, baseline, plan, missed_in](const RunRecord& first, Duration) {
     const std::vector<StepRecord>& steps = baseline->reference->run().steps;
     const Findings missed = missed_in(first);
-    const std::string question = missed.empty() ? "" : NewQuestion(steps[1].end, steps[2].end);
+    std::string question = missed.empty() ? "" : NewQuestion(steps[1].end, steps[2].end);
+    if (question.empty() && MayBeBlocked(baseline->reference->run(), missed)) question = "a connection";
     if (first.trouble != Trouble::kNone || !question.empty()) {
       return void(search.campaign().claim().Limit(
           baseline->scenario.name + " was not compared with a new object: " +

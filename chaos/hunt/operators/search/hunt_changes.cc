@@ -32,6 +32,9 @@ std::string FieldOf(const ObjectChange& change) { return change.object["kind"].s
 bool IsPassedOn(const ObjectChange& change, const Finding& problem) {
   if (problem.rule != rule::kRefusedWrite) return false;
   const auto names = [&](const std::string& text) { return problem.message.find(text) != std::string::npos; };
+  const std::string& field = change.change.field;
+  if (!change.change.is_like_kubernetes && names(field.substr(field.rfind('.') + 1) + ": Forbidden")) return true;
+  if (change.change.is_empty && names("Required value")) return true;
   // A typical value is a guess, unless Kubernetes has a field of that name.
   if (change.change.is_typical && !change.change.is_like_kubernetes) {
     const std::string value = api::ToJson(change.change.edit.value);
@@ -43,7 +46,7 @@ bool IsPassedOn(const ObjectChange& change, const Finding& problem) {
                             : label.ends_with(" characters")         ? "\"aa"
                                                                      : label;
   return names("value: " + shown) || names("value: \"" + shown + "\"") ||
-         (change.change.is_empty && names("Required value")) || (label.ends_with(" characters") && names("Too long"));
+         (label.ends_with(" characters") && names("Too long"));
 }
 
 // The custom resources of one scenario, and their changes.

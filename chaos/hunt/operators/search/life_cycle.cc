@@ -13,6 +13,7 @@ constexpr char kDeletion[] = "deletion";
 std::string ObstacleOfCreation(const Baseline& baseline) {
   if (!baseline.unmet.empty()) return baseline.unmet;
   if (!baseline.reference) return baseline.obstacle;
+  if (baseline.reference->run().is_cut_off) return "the operator is cut off from its pods; see --stand-in";
   for (const auto& [key, why] : baseline.reference->run().steps[1].end.unready) {
     if (ResourceOfKey(key) == "pods") return key + " " + why;
   }

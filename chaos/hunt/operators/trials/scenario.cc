@@ -109,8 +109,8 @@ std::pair<std::string, Value> CommonChange(const std::string& key, const Value& 
 // The same for fields that serve only if the sample has no other of their kind.
 std::pair<std::string, Value> OtherChange(const std::string& key, const Value& value) {
   const std::string name = Lower(key);
-  for (const char* end : {"clustersize", "replicacount", "replicascount", "shardscount", "nodecount", "instances",
-                          "shards", "workers", "parallelism"}) {
+  for (const char* end : {"clustersize", "replicacount", "replicascount", "shardscount", "nodecount", "instancecount",
+                          "instances", "shards", "workers", "parallelism"}) {
     if (value.is_int() && name.ends_with(end) && !name.starts_with("min") && !name.starts_with("max"))
       return {"replicas", value.AsInt() + 1};
   }

@@ -14,6 +14,7 @@ For each Widget in any namespace it keeps a Deployment and a Service, once the S
   sweeps           deletes the Services of all Widgets with one of them, and does not create them again
   adopts           becomes the owner of the user's Secret, which is then deleted with the Widget
   needs-secret     keeps its finalizer while the Secret is missing
+  asks-database    is sound too, and keeps its finalizer until its database has answered
   gives-up         does not look for a missing Secret again
   optimistic       reports Ready without regard to the pods
   swallows         ignores an error when it creates the Service
@@ -24,6 +25,7 @@ For each Widget in any namespace it keeps a Deployment and a Service, once the S
 
 import contextlib
 import random
+import socket
 import sys
 import time
 import urllib.error
@@ -101,6 +103,12 @@ class WidgetOperator(Operator):
         return bool(deployment["status"].get("readyReplicas", 0) == widget["spec"]["replicas"])
 
     def finalize(self, widget: Any, has_secret: bool) -> None:
+        if self.variant == "asks-database":
+            service = self.call("GET", f"{path_of(widget, 'services')}/{widget['metadata']['name']}")
+            with socket.create_connection((service["spec"]["clusterIP"], 80), 1) as database:
+                database.sendall(b"PING\r\n")
+                if database.recv(5) != b"+PONG":
+                    return
         if self.variant == "sweeps":
             for service in self.call("GET", path_of(widget, "services"))["items"]:
                 if "ownerReferences" in service["metadata"]:
