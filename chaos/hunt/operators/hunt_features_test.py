@@ -51,8 +51,8 @@ class HuntFeatures(unittest.TestCase):
 
     def test_a_field_is_changed_while_its_feature_is_on(self):
         said = self.change("keeps-port", "spec.metrics.port: a typical value")
-        self.assertIn("port stays 9090, but a new object gets 8765", said)
-        self.assertIn('beginning with spec.metrics: {"enabled":true}', said)
+        self.assertIn("port stays 8765, but a new object gets 8766", said)
+        self.assertIn('beginning with spec.metrics: {"enabled":true,"port":8765}', said)
 
     def test_the_objects_of_a_feature_go_with_their_owner(self):
         self.assertIn("services default/w-metrics is left behind", self.change("leaks", "spec.metrics.enabled: true"))
