@@ -44,12 +44,6 @@ Value NodeNumbered(int number) {
       .With({"metadata", "labels", "topology.kubernetes.io/zone"}, "zone-" + std::to_string(number));
 }
 
-bool HasLabels(const Value& pod, const Value& selector) {
-  return !selector.empty() && std::ranges::all_of(selector.members(), [&](const api::Member& label) {
-    return pod["metadata"]["labels"].Get(label.key) == label.value;
-  });
-}
-
 // The pod of a Job runs for long enough that an operator sees it do so, and that a deadline can end it.
 std::string RulesFor(const PodConduct& pods, const std::string& own) {
   Value usual = Obj({{"ideal", true}});

@@ -29,6 +29,12 @@ bool IsRunning(const Value& pod) {
   return pod["status"]["phase"] == Value("Running") && WhyUnready("pods", false, pod).empty();
 }
 
+bool HasLabels(const Value& pod, const Value& selector) {
+  return !selector.empty() && std::ranges::all_of(selector.members(), [&](const api::Member& label) {
+    return pod["metadata"]["labels"].Get(label.key) == label.value;
+  });
+}
+
 bool IsLock(const Value& object) {
   return object["metadata"]["annotations"].Has("control-plane.alpha.kubernetes.io/leader");
 }

@@ -96,6 +96,8 @@ class Mirror {
 bool IsLock(const api::Value& object);
 // Whether the pod is ready, and has not ended.
 bool IsRunning(const api::Value& pod);
+// An empty selector selects nothing, as that of a Service does.
+bool HasLabels(const api::Value& pod, const api::Value& selector);
 bool IsCustomGroup(const std::string& group);
 
 }  // namespace kp::chaos::operators

@@ -13,11 +13,8 @@ constexpr char kNamespace[] = "neighbour";
 constexpr char kSuffix[] = "-b";
 
 bool Selects(const Value& service, const Value& pod) {
-  const Value& selector = service["spec"]["selector"];
-  return !selector.empty() && service["metadata"]["namespace"] == pod["metadata"]["namespace"] &&
-         std::ranges::all_of(selector.members(), [&](const api::Member& label) {
-           return pod["metadata"]["labels"].Get(label.key) == label.value;
-         });
+  return service["metadata"]["namespace"] == pod["metadata"]["namespace"] &&
+         HasLabels(pod, service["spec"]["selector"]);
 }
 
 }  // namespace
