@@ -31,7 +31,8 @@ constexpr ScopeSection kScopeSections[] = {
      "same names."},
     {fixtures::Scope::kRequest, "Faults of `hunt operator`",
      "[`kubeproof hunt operator`](commands.md#kubeproof-hunt-operator) injects each of these at each write of an "
-     "operator. It also [disturbs the operator's objects and pods](operator-hunts.md#disturbances)."},
+     "operator, and `server-error` also at its reads. It also [disturbs the operator's objects and "
+     "pods](operator-hunts.md#disturbances)."},
 };
 
 // The default of a parameter, or "" if the table has none.

@@ -40,7 +40,7 @@ class HuntFeatures(unittest.TestCase):
         return {trial["name"]: trial["end"] for trial in trials}
 
     def test_a_sound_operator_passes_the_disturbances(self):
-        kinds = {"stuck-pods", "late-dependencies", "neighbour", "other-namespace", "overlap"}
+        kinds = {"stuck-pods", "late-dependencies", "neighbour", "other-namespace", "overlap", "unavailable-api"}
         self.hunt(0, "sound", "--only=" + ",".join(kinds))
         self.assertEqual(set(self.ends().values()), {"passed"}, self.ends())
         self.assertEqual({name.split()[1].partition("@")[0] for name in self.ends()}, kinds)
@@ -112,6 +112,50 @@ class HuntFeatures(unittest.TestCase):
 
     def test_a_write_that_fails_is_repeated(self):
         self.assertIn("services default/w is missing", self.disturb("swallows", "server-error@1.create-services"))
+
+    def test_a_read_that_fails_is_no_missing_object(self):
+        said = self.disturb("regenerates", "server-error@2.get-secrets.2")
+        self.assertIn("secrets default/w-token: data.token is generated again", said)
+        self.assertIn("get /api/v1/namespaces/default/secrets/w-token fails", said)
+        self.assertIn("the only fault of a read", self.hunt(2, "sound", SAMPLE, "--plan=crash@2.get-secrets"))
+
+    def test_each_read_of_a_sound_operator_fails_once(self):
+        self.hunt(0, "generates", SAMPLE, "--only=server-error", "--duration=1m")
+        self.assertEqual(self.ends()["widget.yaml server-error@2.get-secrets.2"], "passed")
+        self.assertNotIn("list-widgets", " ".join(self.ends()))
+
+    def test_an_unrelated_api_may_be_unavailable(self):
+        self.assertIn("the operator exits with code 1", self.disturb("discovers", "unavailable-api@1"))
+
+    def test_the_operator_has_the_host_name_of_its_pod(self):
+        self.hunt(0, "finds-itself", SAMPLE, "--plan=none")
+        self.assertRegex((self.out / "operator.log").read_text(encoding="utf-8"),
+                         r"runs in widget-operator-\S+ at 127\.0\.0\.1")
+
+    def test_a_copy_without_pods_shows_nothing(self):
+        self.assertIn("gets no objects or pods", self.hunt(4, "serves-one", SAMPLE, "--plan=neighbour@1"))
+
+    def test_the_objects_of_a_feature_are_created_again(self):
+        self.assertIn("services default/w-metrics is not created again",
+                      self.change("forgets-metrics", "spec.metrics.enabled: true"))
+
+    def test_an_immutable_value_is_tried_on_a_new_object(self):
+        self.assertRegex(self.change("breaks-new", "spec.persistent: true"),
+                         "for a new object with the change, the operator panics")
+
+    def test_an_inherited_label_that_stays_is_minor_unless_it_is_selected(self):
+        said = self.hunt(0, "inherits", "--generate", "--skip-fields=spec")
+        self.assertRegex(said, "risk .*metadata.labels.* is still")
+        self.change("inherits", "metadata.labels: a typical value")
+
+    def test_the_reason_is_stored_why_a_feature_was_not_reached(self):
+        said = self.hunt(0, "rejects-metrics", "--generate", "--fields=spec.metrics")
+        self.assertIn("features-not-reached.txt", said)
+        self.assertRegex((self.out / "features-not-reached.txt").read_text(encoding="utf-8"),
+                         "Widget spec.metrics.port: widgets default/w has the phase Error")
+
+    def test_a_hunt_stops_if_the_operator_ignores_all_changes(self):
+        self.assertIn("the operator ignored its first 24 changes", self.hunt(4, "deaf", "--generate", "--duration=10m"))
 
     def test_a_change_during_the_work_is_not_lost(self):
         said = self.hunt(1, "overtaken", f"{SAMPLE}:spec.replicas", "--plan=overlap@2")

@@ -81,7 +81,10 @@ class HuntShipped(unittest.TestCase):
         self.assertIn('spec.template.metadata.annotations.release is "2", not nothing', said)
 
     def test_pods_give_scripted_answers(self):
-        answers = self.file("answers.yaml", "- {exec: echo real, output: one}\n- {http: 'GET :8200/host', body: two}")
+        answers = self.file("answers.yaml", """
+            - {exec: echo real, output: one}
+            - {http: 'GET :8200/host', containing: 'user-agent: curl', body: wrong}
+            - {http: 'GET :8200/host', containing: 'user-agent: Python', body: two}""")
         said = self.hunt(0, "asks", "--scenario=small.yaml", "--plan=crash@1.create-services", f"--answers={answers}")
         self.assertNotIn("default answer", said)
         self.assertIn("answers: one two", (self.out / "operator.log").read_text(encoding="utf-8"))

@@ -194,6 +194,13 @@ Findings IgnoredEffects(const State& before, const State& changed, const State& 
   return findings;
 }
 
+// Kubernetes itself does not replace an unready pod in a rolling update. Source: kubernetes.io, StatefulSets, "Forced
+// rollback".
+bool AwaitsForcedRollback(const std::string& pod, const State& state) {
+  const auto set = state.find("statefulsets" + pod.substr(pod.find(' '), pod.rfind('-') - pod.find(' ')));
+  return set != state.end() && Merged(set->second)["spec.updateStrategy.type"] == R"("RollingUpdate")";
+}
+
 bool ReportsProblem(const Observation& before, const Observation& after) {
   if (!std::ranges::includes(before.warnings, after.warnings)) return true;
   for (const std::string& key : after.given) {

@@ -32,6 +32,9 @@ Findings LastingEffects(const State& before, const State& changed, const State& 
 // (`changed`). Pods and Jobs are left out, because they are commonly kept until they end.
 Findings IgnoredEffects(const State& before, const State& changed, const State& created, const Mask& mask);
 
+// Whether this pod, once it is not ready, stays so after its template is corrected.
+bool AwaitsForcedRollback(const std::string& pod, const State& state);
+
 // Whether the operator has told the user of a problem, by a warning or in a status, that it had not reported before.
 bool ReportsProblem(const Observation& before, const Observation& after);
 

@@ -62,5 +62,14 @@ TEST(LastingEffects, ExcludeEarlierVersionsOfAConfigMap) {
   EXPECT_EQ(lasting("configmaps a/web-1", "configmaps a/web-2"), 1U);
 }
 
+TEST(ChangeOracles, OnlyARollingUpdateOfAStatefulSetKeepsAnUnreadyPod) {
+  const auto with_strategy = [](const std::string& type) {
+    return State{{"statefulsets a/db", {{{"spec.updateStrategy.type", '"' + type + '"'}}}}};
+  };
+  EXPECT_TRUE(AwaitsForcedRollback("pods a/db-0", with_strategy("RollingUpdate")));
+  EXPECT_FALSE(AwaitsForcedRollback("pods a/db-0", with_strategy("OnDelete")));
+  EXPECT_FALSE(AwaitsForcedRollback("pods a/db-proxy-0", with_strategy("RollingUpdate")));
+}
+
 }  // namespace
 }  // namespace kp::chaos::operators

@@ -48,12 +48,7 @@ Findings ProblemsOfStep(const Step& step, const std::vector<Observation>& seen, 
   Findings findings = Replacements(before, now);
   Findings changes = ChangesByRestart(seen[0], before, now);
   // A new release may change labels and add objects, as long as the workload keeps running with its credentials.
-  for (const auto& [place, has_value] : DifferingFields(before.state, now.state)) {
-    const auto& [key, field] = place;
-    if (ResourceOfKey(key) == "secrets" && has_value && mask.contains(place) && !seen[0].written.contains(key))
-      findings.push_back(
-          {.rule = rule::kRegenerated, .object = key, .field = field, .message = field + " is generated again"});
-  }
+  findings.append_range(RegeneratedSecrets(seen[0], before, now, mask));
   std::stable_partition(changes.begin(), changes.end(),
                         [](const Finding& each) { return each.field.starts_with("spec.template."); });
   // The pods follow a template sooner or later, even if the workload leaves their replacement to the operator.
@@ -102,6 +97,16 @@ bool MayBeBlocked(const RunRecord& run, const Findings& problems) {
   return run.is_cut_off && !problems.empty() && std::ranges::all_of(problems, [](const Finding& each) {
            return each.rule == rule::kNeverDeleted || each.rule == rule::kValueIgnored || each.rule == rule::kDiffers;
          });
+}
+
+bool MayBeBlocked(const RunRecord& run, const Findings& problems, int step) {
+  const bool has_created = std::ranges::any_of(run.steps[static_cast<size_t>(step)].effective_writes,
+                                               [](const std::string& write) { return write.starts_with("create-"); });
+  Findings others = problems;
+  for (Finding& each : others) {
+    if (!has_created && each.rule == rule::kMissing) each.rule = rule::kDiffers;
+  }
+  return MayBeBlocked(run, others);
 }
 
 Findings ProblemsOfRestart(const Observation& at_start, const Observation& before, const Observation& now) {

@@ -22,6 +22,9 @@ std::map<int, Findings> ProblemsWithoutFaults(const Scenario& scenario, const Ru
 // Whether the operator may merely be blocked on a connection to a pod that speaks no HTTP, and so has not done its
 // work.
 bool MayBeBlocked(const RunRecord& run, const Findings& problems);
+// The same for a step of a run without faults, which gets no longer patience. If the operator has created nothing in
+// it, it may not have begun.
+bool MayBeBlocked(const RunRecord& run, const Findings& problems, int step);
 
 // The objects that a restart of the operator has replaced or changed.
 Findings ProblemsOfRestart(const Observation& at_start, const Observation& before, const Observation& now);

@@ -27,7 +27,7 @@ namespace kp::chaos::operators {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Observation, state, given, written, created, replaced, deleted, unready, warnings,
                                    unscripted, denied, wrong_updates, creations, unmet, status, has_failed, is_finished,
                                    running, had_job_pods, lost)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StepRecord, end, writes, effective_writes, log, crash, errors, failing_write,
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StepRecord, end, writes, effective_writes, reads, log, crash, errors, failing_write,
                                    longest_pause_ms, work_ms, lasting_error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, steps, trouble, troubled_step, problems, unfired, watched,
                                    used_permissions, denied_permissions, unscripted, is_cut_off, accepted, notes,

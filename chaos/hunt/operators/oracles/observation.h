@@ -43,7 +43,9 @@ struct StepRecord {
   int writes = 0;
   // The writes that changed something, in their order: "update-statefulsets", "patch-notes/status".
   std::vector<std::string> effective_writes;
-  std::vector<std::string> log;     // those and the failed ones with their objects, and the faults between them
+  // The reads that no cache has served, without those of repeated reconciliations: "get-secrets", "list-pods".
+  std::vector<std::string> reads;
+  std::vector<std::string> log;     // the effective and the failed writes, and the faults between them
   std::vector<std::string> crash;   // the name of a real container that has crashed, and its last lines
   std::vector<std::string> errors;  // that the operator has logged in this step, or since the first fault
   std::string failing_write;        // the last one, with its error, if it has failed

@@ -67,6 +67,11 @@ Finding NotReady(const Observation& seen) {
           .evidence = {"status: " + seen.status}};
 }
 
+bool IsMadeAgain(std::string_view resource) {
+  return resource != kClaims && resource != "persistentvolumes" && resource != "jobs" &&
+         resource != "controllerrevisions" && resource != "namespaces" && resource != "pods";
+}
+
 Findings AfterDeletion(const std::string& key, const Observation& usual, const Observation& seen) {
   const std::string_view resource = ResourceOfKey(key);
   // A new password would not be the one that the workload knows.

@@ -11,6 +11,9 @@ namespace kp::chaos::operators {
 // For an observation whose custom resource is unmet.
 Finding NotReady(const Observation& seen);
 
+// Data and history cannot be made again, and pods have disturbances of their own.
+bool IsMadeAgain(std::string_view resource);
+
 // All observations have general names. `usual` is that of the same step without the disturbance.
 Findings AfterDeletion(const std::string& key, const Observation& usual, const Observation& seen);
 Findings AfterEdit(const std::string& key, const Observation& usual, const Observation& seen, const Mask& mask);

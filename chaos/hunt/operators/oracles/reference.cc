@@ -127,11 +127,12 @@ void Reference::Learn(const RunRecord& run, size_t steps) {
       always = always && has_value;
     }
     mask_.merge(VaryingPaths(known.state, seen.state));
-    // Only the writes that every run makes are moments for a fault.
-    std::multiset<std::string> made(run.steps[step].effective_writes.begin(), run.steps[step].effective_writes.end());
-    if (run.trouble == Trouble::kNone)
-      std::erase_if(run_.steps[step].effective_writes,
-                    [&](const std::string& write) { return made.extract(write).empty(); });
+    // Only the requests that every run makes are moments for a fault.
+    for (const auto requests : {&StepRecord::effective_writes, &StepRecord::reads}) {
+      auto made = std::ranges::to<std::multiset>(run.steps[step].*requests);
+      if (run.trouble == Trouble::kNone)
+        std::erase_if(run_.steps[step].*requests, [&](const std::string& each) { return made.extract(each).empty(); });
+    }
     known.written.insert(seen.written.begin(), seen.written.end());
     for (const auto& [key, count] : seen.replaced) known.replaced[key] = std::max(known.replaced[key], count);
     for (const auto& [key, count] : seen.deleted) known.deleted[key] = std::max(known.deleted[key], count);
@@ -182,6 +183,27 @@ Findings Reference::WrongStateAfterMissing(size_t step, const Observation& gener
     return is_trace && !changed.contains(reports::Identity(each));
   });
   return differences;
+}
+
+Findings RegeneratedSecrets(const Observation& at_start, const Observation& before, const Observation& now,
+                            const Mask& mask) {
+  Findings findings;
+  for (const auto& [place, has_value] : DifferingFields(before.state, now.state)) {
+    const auto& [key, field] = place;
+    if (ResourceOfKey(key) == "secrets" && has_value && mask.contains(place) && !at_start.written.contains(key))
+      findings.push_back(
+          {.rule = rule::kRegenerated, .object = key, .field = field, .message = field + " is generated again"});
+  }
+  return findings;
+}
+
+Findings Reference::Regenerated(size_t step, const Observation& before, const Observation& general) const {
+  const Mask usual = DifferingFields(run_.steps[step - 1].end.state, run_.steps[step].end.state);
+  Findings findings = RegeneratedSecrets(run_.steps[0].end, before, general, mask_);
+  std::erase_if(findings, [&](const Finding& each) {
+    return usual.contains({each.object, each.field}) || !each.field.starts_with("data.");
+  });
+  return findings;
 }
 
 Finding TooManyDeletions(const Observation& seen, const std::string& key, int count, int allowed) {

@@ -33,6 +33,8 @@ class Reference {
   // The objects that were deleted more often than in any run without faults. An operator that has read an old
   // specification rightly follows it, so `is_stale` limits this to the objects that hold data.
   Findings NeedlessDeletions(size_t step, const Observation& general, bool is_stale) const;
+  // The random values of Secrets that this step has changed, although it keeps them in the run without faults.
+  Findings Regenerated(size_t step, const Observation& before, const Observation& general) const;
 
  private:
   using Pattern = std::vector<std::string>;  // the parts of a key, in which "*5" is a random one of five characters
@@ -43,6 +45,10 @@ class Reference {
   RunRecord run_;
   Mask mask_;
 };
+
+// The values of Secrets that differ, and that the mask shows to be random. The operator's own Secrets do not count.
+Findings RegeneratedSecrets(const Observation& at_start, const Observation& before, const Observation& now,
+                            const Mask& mask);
 
 // "pods a/b is replaced 2 times, not 1". The count is higher than `allowed`.
 Finding TooManyDeletions(const Observation& seen, const std::string& key, int count, int allowed);

@@ -20,7 +20,12 @@ Result<PodAnswer> AnswerOf(const Value& entry) {
   if (!entry[question].is_string()) return BadAnswer("expected exec, logs or http, with a text to match");
   for (const auto& [key, value] : entry.members()) {
     if (key.text() == question || key.text() == text || key.text() == code) continue;
-    return BadAnswer("unknown key " + Quote(key.text()) + ": expected " + text + (code.empty() ? "" : " or " + code));
+    if (is_http && key.text() == "containing") {
+      if (!value.is_string()) return BadAnswer("containing: expected a text to match");
+      continue;
+    }
+    return BadAnswer("unknown key " + Quote(key.text()) + ": expected " + (is_http ? "containing, " : "") + text +
+                     (code.empty() ? "" : " or " + code));
   }
   const int64_t number = entry[code].is_null() ? (is_http ? 200 : 0) : entry[code].AsInt(-1);
   if (is_http ? number < 200 || number > 599 : number < 0 || number > 255)
@@ -30,7 +35,7 @@ Result<PodAnswer> AnswerOf(const Value& entry) {
                    : question == "logs" ? PodAnswer::Kind::kLogs
                                         : PodAnswer::Kind::kExec,
                    entry[question].str(), given.is_string() || given.is_null() ? given.str() : api::ToJson(given),
-                   static_cast<int>(number)};
+                   static_cast<int>(number), entry["containing"].str()};
 }
 
 }  // namespace
@@ -51,9 +56,12 @@ Result<PodAnswers> PodAnswers::Parse(std::string_view yaml) {
   return all;
 }
 
-std::optional<PodAnswer> PodAnswers::Find(PodAnswer::Kind kind, const std::string& question) const {
+std::optional<PodAnswer> PodAnswers::Find(PodAnswer::Kind kind, const std::string& question,
+                                          std::string_view content) const {
   for (const PodAnswer& answer : answers_) {
-    if (answer.kind == kind && MatchesWildcards("*" + answer.pattern + "*", question)) return answer;
+    if (answer.kind == kind && MatchesWildcards("*" + answer.pattern + "*", question) &&
+        MatchesWildcards("*" + answer.containing + "*", content))
+      return answer;
   }
   return std::nullopt;
 }

@@ -17,6 +17,8 @@ struct PodAnswer {
   std::string pattern;
   std::string text;
   int code = 0;  // the exit code or the HTTP status
+  // For a part of the headers and the body of an HTTP request.
+  std::string containing;
 };
 
 class PodAnswers {
@@ -24,8 +26,8 @@ class PodAnswers {
   // The error names the entry and what is wrong with it.
   static Result<PodAnswers> Parse(std::string_view yaml);
 
-  // The first that matches.
-  std::optional<PodAnswer> Find(PodAnswer::Kind kind, const std::string& question) const;
+  // The first that matches. `content` has a line "name: value" for each header of an HTTP request, and then its body.
+  std::optional<PodAnswer> Find(PodAnswer::Kind kind, const std::string& question, std::string_view content = "") const;
 
  private:
   std::vector<PodAnswer> answers_;

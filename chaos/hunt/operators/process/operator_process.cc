@@ -4,6 +4,7 @@
 #include "chaos/hunt/operators/process/operator_process.h"
 
 #include <fcntl.h>
+#include <sched.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -114,6 +115,9 @@ void OperatorProcess::Become(const OperatorLaunch& launch, int to_parent, int fr
     Status entered = containers::MakeFolders(root);
     if (entered.ok()) entered = EnterPrivateMounts(launch.mounts, root);
     if (!entered.ok()) fail(entered.message());
+    // Where this is forbidden, the operator keeps the name of the machine.
+    if (!launch.host_name.empty() && unshare(CLONE_NEWUTS) == 0)
+      std::ignore = sethostname(launch.host_name.data(), launch.host_name.size());
   }
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   int listener = sockets_.enabled() ? SocketRedirect::InstallFilter() : -1;

@@ -17,6 +17,7 @@ struct OperatorLaunch {
   std::vector<std::string> command;
   std::map<std::string, std::string> environment;  // in addition to that of this process
   PrivateMounts mounts;
+  std::string host_name;  // "" for that of this machine; another needs mounts
 };
 
 class OperatorProcess {

@@ -21,6 +21,12 @@ int PortIn(const std::string& address) {
   return static_cast<int>(ParseInt(address.substr(address.rfind(':') + 1)).value_or(0));
 }
 
+std::string ContentOf(const transport::HttpRequest& request) {
+  std::string content;
+  for (const auto& [name, value] : request.headers.fields()) content += Lower(name) + ": " + std::string(value) + "\n";
+  return content + request.body;
+}
+
 }  // namespace
 
 PodNetwork::PodNetwork(runtime::posix::PosixEnv& env, const PodAnswers& answers, PodNetworkOptions options)
@@ -57,7 +63,8 @@ int PodNetwork::ScriptedPort(int port) {
   const auto respond = [this, port, connection](const transport::HttpRequest& request,
                                                 const std::shared_ptr<transport::HttpResponder>& responder) {
     const std::string place = request.method + " :" + std::to_string(port);
-    const std::optional<PodAnswer> answer = answers_.Find(PodAnswer::Kind::kHttp, place + request.target);
+    const std::optional<PodAnswer> answer =
+        answers_.Find(PodAnswer::Kind::kHttp, place + request.target, ContentOf(request));
     unscripted_.erase(connection);
     silent_ports_.erase(port);
     if (!answer) unscripted_.insert("http: " + place + request.path);

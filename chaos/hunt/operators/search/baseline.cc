@@ -178,10 +178,11 @@ class BaselineJudge {
       std::map<int, Findings> problems = ProblemsWithoutFaults(scenario_, run, *baseline_.reference);
       for (auto& [step, found] : common) found = CommonProblems(found, problems[step]);
     }
-    for (const auto& [step, found] : common) {
+    for (const auto& [step, all] : common) {
       const std::vector<StepRecord>& steps = runs_[0].steps;
+      const Findings found = search_.Unaccepted(all, scenario_.MomentOf(step));
       std::string question = step > 1 ? NewQuestion(steps[1].end, steps[static_cast<size_t>(step)].end) : "";
-      if (question.empty() && MayBeBlocked(runs_[0], found)) question = "a connection";
+      if (question.empty() && MayBeBlocked(runs_[0], found, step)) question = "a connection";
       if (found.empty() || question.empty() || found == MissingPermissions(runs_[0])) {
         Report(runs_[0], step, found);
         continue;

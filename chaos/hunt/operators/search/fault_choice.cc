@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "chaos/hunt/operators/oracles/recovery.h"
 #include "chaos/hunt/operators/oracles/signature.h"
 #include "chaos/hunt/operators/trials/disturber.h"
 
@@ -22,17 +23,26 @@ int RankOf(FaultKind fault) {
   return kRanks.at(fault);
 }
 
-std::vector<TimedApiFault> FaultsOfStep(const Scenario& scenario, int number, const std::vector<std::string>& writes) {
+// An operator that takes a failed read for a missing object does most harm if that is a Secret.
+int RankOfRead(const TimedApiFault& fault) {
+  return (fault.target == "get-secrets" ? 0 : 2) + (fault.write > kFirstOfKind ? 4 : 0);
+}
+
+std::vector<TimedApiFault> FaultsOfStep(const Scenario& scenario, int number, const StepRecord& made) {
   const Kind kind = scenario.steps[static_cast<size_t>(number) - 1].kind;
-  if (kind == Kind::kRestart || kind == Kind::kUpgrade) return {};
-  std::vector<TimedApiFault> faults = {{FaultKind::kSlowWatch, number}};
+  const std::vector<std::string>& writes = made.effective_writes;
+  std::vector<TimedApiFault> faults;
+  std::map<std::string, int> ordinals;
+  for (const std::string& target : made.reads)
+    faults.push_back({FaultKind::kServerError, number, ++ordinals[target], target});
+  if (kind == Kind::kRestart || kind == Kind::kUpgrade) return faults;
+  faults.push_back({FaultKind::kSlowWatch, number});
   // A missed step is merged with the next. An operator need not apply a change that is followed by the deletion.
   const bool precedes_change =
       number < std::ssize(scenario.steps) && scenario.steps[static_cast<size_t>(number)].kind == Kind::kChange;
   if (precedes_change || kind == Kind::kRecreate || kind == Kind::kDelete)
     faults.push_back({FaultKind::kMissedEvents, number});
   if (number > 1) faults.push_back({FaultKind::kStaleReads, number, 1, kAtRest});
-  std::map<std::string, int> ordinals;
   for (size_t i = 0; i < writes.size(); ++i) {
     const std::string& target = writes[i];
     const int ordinal = ++ordinals[target];
@@ -80,8 +90,7 @@ std::vector<RankedFault> FaultsFor(const Scenario& scenario, const RunRecord& ru
     const Step& step = scenario.steps[static_cast<size_t>(number) - 1];
     // The sample's first scenario has its creation and deletion.
     if (has_changes && step.kind != Kind::kChange) continue;
-    for (const TimedApiFault& fault :
-         FaultsOfStep(scenario, number, run.steps[static_cast<size_t>(number)].effective_writes)) {
+    for (const TimedApiFault& fault : FaultsOfStep(scenario, number, run.steps[static_cast<size_t>(number)])) {
       if (fault.fault == FaultKind::kMissedEvents && number + 1 == std::ssize(run.steps) &&
           number < std::ssize(scenario.steps))
         continue;
@@ -92,7 +101,8 @@ std::vector<RankedFault> FaultsFor(const Scenario& scenario, const RunRecord& ru
                            fault.target != kAtRest;
       TimedApiFault anywhere = fault;
       anywhere.step = 0;
-      ranked.push_back({fault, RankOf(fault.fault) + (is_plain ? 1 : 0) + (repeats ? 6 : 0),
+      const int delay = fault.is_at_read() ? RankOfRead(fault) : is_plain ? 1 : 0;
+      ranked.push_back({fault, RankOf(fault.fault) + delay + (repeats ? 6 : 0),
                         step.noun() + (step.undoes > 0 ? " undone " : " ") + ToText({anywhere})});
     }
   }
@@ -123,17 +133,14 @@ std::vector<RankedFault> DisturbancesFor(const Scenario& scenario, const RunReco
   if (scenario.name.ends_with(kCompletion)) return ranked;
   add(Disturbance::kNeighbour, 1, 0);
   add(Disturbance::kOtherNamespace, 1, 0);
+  add(Disturbance::kUnavailableApi, 1, 0);
   const auto is_dependency = [&](const api::Value& object) {
     return object != scenario.main() && object["kind"] != api::Value("Namespace");
   };
   if (std::ranges::any_of(scenario.steps[0].objects, is_dependency)) add(Disturbance::kLateDependencies, 1, 0);
   for (const auto& [key, objects] : created.state) {
     const std::string_view resource = ResourceOfKey(key);
-    // Data and history cannot be made again.
-    const bool is_kept = resource == kClaims || resource == "persistentvolumes" || resource == "jobs" ||
-                         resource == "controllerrevisions" || resource == "namespaces";
-    if (is_kept || resource == "pods" || !created.created.contains(key) || run.steps[0].end.created.contains(key))
-      continue;
+    if (!IsMadeAgain(resource) || !created.created.contains(key) || run.steps[0].end.created.contains(key)) continue;
     add(Disturbance::kDeleteObject, 1, 0, key);
     add(Disturbance::kStuckDeletion, 1, 4, key);
     if (CanBeEdited(resource, objects[0])) add(Disturbance::kEditObject, 1, 2, key);

@@ -20,7 +20,8 @@ struct RankedFault {
 };
 
 // For the steps of --objects, these are all single faults. For a sample, they are limited to the writes that change
-// something, and to the faults that can occur at such a write and are not hidden by every client.
+// something, and to the faults that can occur at such a write and are not hidden by every client. Each read that
+// reaches the API server fails once, too.
 std::vector<RankedFault> FaultsFor(const Scenario& scenario, const RunRecord& run);
 
 // One for each object that the operator has created in the first step, for its pods and Jobs, and for each policy of

@@ -17,8 +17,6 @@ using Plan = std::vector<TimedApiFault>;
 
 constexpr int kConfirmations = 2;
 constexpr int kMostAttempts = 3;
-// The default patience then outlasts the 60 s after which kopf repeats a handler that has failed.
-constexpr int kLongerPatience = 4;
 
 class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
  public:
@@ -42,7 +40,8 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
     // Damage may be hidden until the next step. After that, a sample's run would only repeat the reference.
     const auto last = static_cast<size_t>(std::ranges::max(faults, {}, &TimedApiFault::step).step);
     if (!scenario_.name.empty() && !IsDisturbance()) plan.steps = std::min(plan.steps, last + 1);
-    if (HasCopy()) plan.steps = 1;
+    // Kubernetes itself deletes no namespace while an API is unavailable.
+    if (HasCopy() || plan_[0].disturbance == Disturbance::kUnavailableApi) plan.steps = 1;
     // The sample would otherwise be deleted in a state that the reference has not met.
     if (plan_[0].disturbance == Disturbance::kOverlap && scenario_.purpose != Purpose::kNone)
       plan.steps = std::min(plan.steps, last + 1);
@@ -107,7 +106,7 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
   }
 
   void FinishWithoutVerdict(End end, const std::string& note) {
-    if (end == End::kUndecided) search_.Say("no verdict on " + name_ + ": " + note);
+    if (end == End::kUndecided) search_.SayUndecided("no verdict on " + name_ + ": " + note);
     if (is_replay_) search_.campaign().claim().Doubt(note);
     Finish(end, note);
   }
@@ -156,11 +155,13 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
     const std::string step = "step " + std::to_string(fault.step);
     if (fault.step >= std::ssize(run.steps))
       return run.unfired.front() + " cannot occur, because " + step + " fails without it";
-    if (HasCopy()) return run.unfired.front() + " did not fire, because the copy is rejected or ignored";
+    if (HasCopy())
+      return run.unfired.front() + " did not fire, because the copy is rejected, or gets no objects or pods";
     if (plan_[0].disturbance == Disturbance::kLateDependencies)
       return run.unfired.front() + " did not fire, because the sample is rejected without the other objects";
     if (IsDisturbance()) return run.unfired.front() + " did not fire, because it met no such object in " + step;
     if (fault.target == kAtRest) return run.unfired.front() + " did not fire, because the operator reads from no cache";
+    if (fault.is_at_read()) return run.unfired.front() + " did not fire, because there was no such read in " + step;
     if (!fault.target.empty()) return run.unfired.front() + " did not fire, because there was no such write in " + step;
     const int writes = run.steps[static_cast<size_t>(fault.step)].writes;
     if (fault.write <= writes) return run.unfired.front() + " did not fire, because it met no watch in " + step;

@@ -22,7 +22,9 @@ constexpr ptrdiff_t kContextLookahead = 100;
 // A field's changes are made alone, and compared with a new object, until one has had an effect or so many were valid.
 constexpr int kMostProbes = 2;
 constexpr int kRepetitions = 2;
+constexpr int kMostIgnoredChanges = 24;
 constexpr char kUnreachable[] = "the object did not become healthy with its feature turned on";
+constexpr char kFeaturesFile[] = "features-not-reached.txt";
 constexpr char kFieldsFile[] = "fields-without-effect.txt";
 
 std::string FieldOf(const ObjectChange& change) { return change.object["kind"].str() + " " + change.change.field; }
@@ -48,6 +50,8 @@ bool IsPassedOn(const ObjectChange& change, const Finding& problem) {
   return names("value: " + shown) || names("value: \"" + shown + "\"") ||
          (label.ends_with(" characters") && names("Too long"));
 }
+
+bool IsUnrepaired(const Findings& problems) { return !problems.empty() && problems[0].rule == rule::kNotRecreated; }
 
 // The custom resources of one scenario, and their changes.
 struct Subject {
@@ -195,14 +199,14 @@ class ChangeSearch {
       subject->waiting.pop_front();
     }
     if (experiments.empty()) return BeginNext();
-    Start(*subject, experiments, !selection_.change.empty(),
+    Start(*subject, experiments, !selection_.change.empty(), deletes_added_,
           std::bind_front(&ChangeSearch::OnExplored, this, std::ref(*subject), subject->barren_runs, experiments));
   }
 
   void Start(const Subject& subject, const std::vector<ChangeExperiment>& experiments, bool is_careful,
-             const RunPool::Done& done) {
+             bool deletes_added, const RunPool::Done& done) {
     ChangePlan plan{search_.PlanOf(subject.baseline->scenario), experiments, is_careful,
-                    [this] { return campaign_.budget().Remains(); }};
+                    [this] { return campaign_.budget().Remains(); }, deletes_added};
     plan.base.reference = &*subject.baseline->reference;
     plan.base.steps = subject.baseline->scenario.steps.size() - 1;
     ++open_runs_;
@@ -255,6 +259,7 @@ class ChangeSearch {
     if (outcome.end == ChangeEnd::kUnreachable) {
       subject.unreachable.push_back(change.change.context);
       ++unreached_;
+      if (!outcome.problems.empty()) obstacles_.try_emplace(FieldOf(change), reports::Sentence(outcome.problems[0]));
       return search_.Record({name, End::kSkipped, kUnreachable, duration});
     }
     has_applied_ = true;
@@ -273,6 +278,7 @@ class ChangeSearch {
         .change = name,
         .problems = Classified(change, outcome.failed() ? search_.Unaccepted(outcome.problems, "") : Findings()),
         .story = StoryOf(outcome.log, outcome.errors)};
+    deletes_added_ = deletes_added_ && !IsUnrepaired(finding.problems);
     const auto confirm = [=, this, &subject] { Confirm(subject, experiment, finding, duration); };
     if (!finding.problems.empty() && is_idle && !group.has_pods && selection_.change.empty())
       return void(group.waiting.emplace(name, confirm));
@@ -280,6 +286,18 @@ class ChangeSearch {
     if (outcome.end == ChangeEnd::kBusy) return Undecided(name, reports::Sentence(outcome.problems.front()), duration);
     if (outcome.reacted || outcome.failed()) return search_.Record({name, End::kPassed, "", duration});
     search_.Record({name, End::kNoEffect, "the operator wrote nothing after the change", duration});
+    StopIfAllIgnored();
+  }
+
+  void StopIfAllIgnored() {
+    const bool has_reacted = std::ranges::any_of(fields_, [](const auto& each) { return each.second.has_effect; }) ||
+                             campaign_.coverage().effective > 0;
+    if (++ignored_ != kMostIgnoredChanges || has_reacted || selection_.is_explicit()) return;
+    campaign_.claim().Doubt("the hunt has stopped, because the operator ignored its first " + std::to_string(ignored_) +
+                            " changes; " +
+                            AdviceFor(search_.has_default_answers() ? Hindrance::kAnswers : Hindrance::kTime) +
+                            ", or name the fields with --fields");
+    search_.pool().Stop();
   }
 
   Findings Classified(const ObjectChange& change, Findings problems) const {
@@ -298,17 +316,19 @@ class ChangeSearch {
     if (!search_.BeginConfirmation(suspicion.problems, retry)) return;
     const auto found = std::make_shared<std::vector<Findings>>();
     for (int i = 0; i < kRepetitions; ++i) {
-      Start(subject, {experiment}, true, [=, this](const ChangeRecord& record, Duration) {
-        const bool has_failed = !record.outcomes.empty() && record.outcomes[0].failed();
-        found->push_back(has_failed ? CommonProblems(record.outcomes[0].problems, suspicion.problems) : Findings());
-        if (found->size() < kRepetitions) return;
-        if (!record.outcomes.empty() && record.outcomes[0].end == ChangeEnd::kBusy) {
-          Undecided(suspicion.change, reports::Sentence(record.outcomes[0].problems.front()), duration);
-        } else {
-          OnRepeated(*experiment.changes[0], suspicion, *found, duration);
-        }
-        search_.EndConfirmation(suspicion.problems);
-      });
+      Start(
+          subject, {experiment}, true, IsUnrepaired(suspicion.problems),
+          [=, this](const ChangeRecord& record, Duration) {
+            const bool has_failed = !record.outcomes.empty() && record.outcomes[0].failed();
+            found->push_back(has_failed ? CommonProblems(record.outcomes[0].problems, suspicion.problems) : Findings());
+            if (found->size() < kRepetitions) return;
+            if (!record.outcomes.empty() && record.outcomes[0].end == ChangeEnd::kBusy) {
+              Undecided(suspicion.change, reports::Sentence(record.outcomes[0].problems.front()), duration);
+            } else {
+              OnRepeated(*experiment.changes[0], suspicion, *found, duration);
+            }
+            search_.EndConfirmation(suspicion.problems);
+          });
     }
   }
 
@@ -329,16 +349,23 @@ class ChangeSearch {
 
   void Report(const ObjectChange& change, const Reproducer& finding, Duration duration) {
     // The field's valid values are still to be tried.
-    if (!IsMinor(finding.problems[0]) && std::exchange(fields_[FieldOf(change)].has_finding, true))
+    if (!IsMinor(finding.problems[0]) && !IsUnrepaired(finding.problems) &&
+        std::exchange(fields_[FieldOf(change)].has_finding, true))
       return search_.Record({finding.change, End::kSkipped, "its field has a finding", duration});
     search_.Fail(finding.change, finding, duration);
   }
 
   void Undecided(const std::string& name, const std::string& reason, Duration duration) {
-    search_.Say("no verdict on the change " + name);
-    search_.Say("    " + reason);
+    if (search_.SayUndecided("no verdict on the change " + name)) search_.Say("    " + reason);
     search_.Record({name, End::kUndecided, reason, duration},
                    search_.has_default_answers() ? Hindrance::kAnswers : Hindrance::kTime);
+  }
+
+  // Returns a reference to the file, or "" if it cannot be stored.
+  std::string Stored(const std::string& file, const std::vector<std::string>& lines) const {
+    const search::RunDirectory& directory = campaign_.directory();
+    const bool is_stored = !directory.path().empty() && directory.Save(file, Join(lines, "\n") + "\n").ok();
+    return is_stored ? " (see " + directory.path() + "/" + file + ")" : "";
   }
 
   void Conclude() {
@@ -347,8 +374,11 @@ class ChangeSearch {
         search_.Record({name, End::kNoEffect, "the sample has no pods that the field is about"});
     }
     if (unreached_ > 0) {
+      std::vector<std::string> reasons;
+      for (const auto& [field, obstacle] : obstacles_) reasons.push_back(field + ": " + obstacle);
       campaign_.LimitOwnTrials(std::to_string(unreached_) + (unreached_ == 1 ? " change was" : " changes were") +
-                               " skipped, because " + kUnreachable + "; a sample with that feature helps");
+                               " skipped, because " + kUnreachable + "; a sample with that feature helps" +
+                               Stored(kFeaturesFile, reasons));
     }
     std::vector<std::string> idle;
     for (const auto& [name, field] : fields_) {
@@ -358,12 +388,8 @@ class ChangeSearch {
       if (field.probes > 0 && field.had_value && std::ranges::none_of(fields_, has_effect)) idle.push_back(name);
     }
     if (!idle.empty()) {
-      const std::string& directory = campaign_.directory().path();
-      const bool is_stored =
-          !directory.empty() && campaign_.directory().Save(kFieldsFile, Join(idle, "\n") + "\n").ok();
       campaign_.LimitOwnTrials(std::to_string(idle.size()) + (idle.size() == 1 ? " field" : " fields") +
-                               " had no effect on any object, such as " + idle.front() +
-                               (is_stored ? " (see " + directory + "/" + kFieldsFile + ")" : ""));
+                               " had no effect on any object, such as " + idle.front() + Stored(kFieldsFile, idle));
     }
     if (std::ranges::any_of(samples_, [](const auto& each) { return !each.second.empty(); }))
       campaign_.claim().Limit("only one sample of each kind was changed; --scenario selects another");
@@ -381,7 +407,10 @@ class ChangeSearch {
   std::map<std::string, FieldRecord> fields_;
   std::map<std::string, PodGroup> groups_;
   std::set<const ObjectChange*> alone_;
-  int unreached_ = 0;  // changes whose context was unreachable
+  int unreached_ = 0;                             // changes whose context was unreachable
+  std::map<std::string, std::string> obstacles_;  // of those contexts, by the first field that needed each
+  int ignored_ = 0;                               // valid changes after which the operator wrote nothing
+  bool deletes_added_ = true;                     // until that has led to a suspicion, as all have one cause
   std::string obstacle_;
   int open_baselines_ = 0;
   int open_runs_ = 0;

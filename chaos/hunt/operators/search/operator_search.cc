@@ -12,6 +12,7 @@ namespace {
 
 constexpr size_t kMostListed = 6;
 constexpr size_t kMostTrialsAlike = 6;
+constexpr int kMostUndecidedShown = 10;
 constexpr char kPermissionsFile[] = "permissions.txt";
 
 std::string Listed(std::vector<std::string> items) {
@@ -26,13 +27,13 @@ std::string IdOf(const Reproducer& found) {
          (found.plan.empty() ? "without-faults" : ToText(found.plan));
 }
 
+}  // namespace
+
 std::string AdviceFor(Hindrance hindrance) {
   if (hindrance == Hindrance::kAnswers) return "let the pods answer, with --stand-in or --answers";
   if (hindrance == Hindrance::kVariation) return "accept that difference with --accept, or select another --scenario";
   return "give the operator more time with --patience, or run fewer clusters at once with --jobs";
 }
-
-}  // namespace
 
 Reproducer ReproducerAt(const Scenario& scenario, int step, Findings problems) {
   Reproducer found{.scenario = scenario.name, .problems = std::move(problems)};
@@ -76,6 +77,12 @@ OperatorSearch::OperatorSearch(const OperatorHunt& hunt, search::Campaign& campa
   }
 }
 
+bool OperatorSearch::SayUndecided(const std::string& line) {
+  if (++undecided_ <= kMostUndecidedShown) return Say(line), true;
+  if (undecided_ == kMostUndecidedShown + 1) Say("further trials without a verdict are only listed in search.json");
+  return false;
+}
+
 bool OperatorSearch::IsInShard(const std::string& trial) const {
   return StableHash(trial, 0) % static_cast<uint64_t>(hunt_.shards) == static_cast<uint64_t>(hunt_.shard);
 }
@@ -114,6 +121,9 @@ Status OperatorSearch::Run(const std::function<void()>& add_more) {
 void OperatorSearch::Record(search::Trial trial, Hindrance hindrance) {
   if (Status recorded = campaign_.Record(std::move(trial)); !recorded.ok()) Abort(recorded);
   StopIfAllAlike(hindrance);
+  const bool is_searching = hunt_.selection == Selection::kAll;
+  if (is_searching && !campaign_.budget().Remains() && pool_.has_runs() && !std::exchange(has_said_overtime_, true))
+    Say("the time is over; the trials that have begun are finished, and their findings confirmed");
   if (const auto minutes = campaign_.budget().Elapsed() / 1min; std::exchange(minutes_, minutes) != minutes) {
     const search::Coverage coverage = campaign_.coverage();
     Say("after " + std::to_string(minutes) + " min: " + std::to_string(coverage.tried) + " of " +

@@ -55,6 +55,8 @@ struct HuntListener {
 
 // The likely reason why a trial has no verdict.
 enum class Hindrance : unsigned char { kTime, kAnswers, kVariation };
+// Begins with a verb in the imperative.
+std::string AdviceFor(Hindrance hindrance);
 
 class OperatorSearch {
  public:
@@ -65,6 +67,8 @@ class OperatorSearch {
   RunPool& pool() { return pool_; }
   RunPlan PlanOf(const Scenario& scenario) const { return {hunt_.hunted, host_, scenario}; }
   void Say(const std::string& line) const { listener_.say(line); }
+  // Returns false if there have been too many such lines.
+  bool SayUndecided(const std::string& line);
   bool IsInShard(const std::string& trial) const;
 
   // The scenario and the reference of the plan must outlive the run.
@@ -106,6 +110,8 @@ class OperatorSearch {
   RunPool pool_;
   Status status_;
   bool has_described_ = false;
+  bool has_said_overtime_ = false;
+  int undecided_ = 0;
   int64_t minutes_ = 0;  // at the last line of progress
   std::set<std::string> used_;
   std::set<std::string> denied_;

@@ -33,6 +33,7 @@ class RunPool {
   void Stop() { is_stopped_ = true; }
 
   bool is_stopped() const { return is_stopped_; }
+  bool has_runs() const { return !running_.empty() || has_waiting(); }
   bool has_waiting() const { return !waiting_.empty(); }
 
  private:

@@ -25,7 +25,9 @@ constexpr DisturbanceInfo kDisturbances[] = {
     {Disturbance::kNeighbour, "neighbour", "", "a copy of the sample is created beside it, and deleted"},
     {Disturbance::kOtherNamespace, "other-namespace", "",
      "a copy of the sample is created in another namespace, which is then deleted"},
-    {Disturbance::kOverlap, "overlap", "", "the next step begins when the operator is halfway through this one"}};
+    {Disturbance::kOverlap, "overlap", "", "the next step begins when the operator is halfway through this one"},
+    {Disturbance::kUnavailableApi, "unavailable-api", "",
+     "an unrelated aggregated API is unavailable, and the operator is restarted"}};
 
 const DisturbanceInfo& InfoOf(Disturbance disturbance) { return kDisturbances[static_cast<size_t>(disturbance) - 1]; }
 
@@ -100,6 +102,8 @@ Result<std::vector<TimedApiFault>> ParsePlan(std::string_view text) {
     if (!step || !write || *step < 1 || numbers.size() > 2 || (*write > 0) == info->Has(fixtures::kLasts)) return wrong;
     if (target == kAtRest && (info->kind != FaultKind::kStaleReads || *write != 1)) return wrong;
     plan.push_back({info->kind, static_cast<int>(*step), static_cast<int>(*write), target});
+    if (plan.back().is_at_read() && info->kind != FaultKind::kServerError)
+      return Status(Code::kInvalidArgument, Quote(word) + ": the only fault of a read is server-error");
   }
   return plan;
 }

@@ -32,6 +32,7 @@ enum class Disturbance : unsigned char {
   kNeighbour,
   kOtherNamespace,
   kOverlap,
+  kUnavailableApi,
 };
 
 struct DisturbanceInfo {
@@ -49,12 +50,13 @@ struct TimedApiFault {
   int step = 1;   // of what is done to the objects
   int write = 0;  // of the client in this step, from 1; 0 for a fault that lasts for the step
   // With a target such as "update-statefulsets", only the writes of this kind that change something are counted. Their
-  // numbers do not depend on conflicts and retries.
+  // numbers do not depend on conflicts and retries. With "get-secrets" or "list-pods", only StepRecord::reads count.
   std::string target = {};
   // With this, `fault` is kChangeObject, and `target` is an object such as "configmaps/web", or "".
   Disturbance disturbance = Disturbance::kNone;
 
   std::string_view name() const;
+  bool is_at_read() const { return target.starts_with("get-") || target.starts_with("list-"); }
   bool operator==(const TimedApiFault&) const = default;
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/hunt/operators/oracles/health.h"
+#include "chaos/hunt/operators/oracles/recovery.h"
 #include "chaos/hunt/operators/trials/changed_objects.h"
 #include "chaos/hunt/operators/trials/referents.h"
 #include "reference/api/codecs/json.h"
@@ -39,13 +40,6 @@ std::string Shown(const ObjectChange& each) {
       text += ", beginning with spec." + std::string(name.text()) + ": " + api::ToJson(value);
   }
   return text + " **";
-}
-
-// Kubernetes itself does not replace an unready pod in a rolling update. Source: kubernetes.io, StatefulSets, "Forced
-// rollback".
-bool AwaitsForcedRollback(const std::string& pod, const State& state) {
-  const auto set = state.find("statefulsets" + pod.substr(pod.find(' '), pod.rfind('-') - pod.find(' ')));
-  return set != state.end() && Merged(set->second)["spec.updateStrategy.type"] == R"("RollingUpdate")";
 }
 
 ChangeEnd EndOf(Trouble trouble) {
@@ -185,12 +179,28 @@ class ChangeTrial {
     if (context.is_null() && outcome.end != ChangeEnd::kConverged) return std::nullopt;
     if (outcome.end == ChangeEnd::kCrashed) return outcome;
     before_ = Seen();
-    const bool is_healthy = outcome.end == ChangeEnd::kConverged && !ReportsProblem(plain_, before_) &&
-                            before_.unready.size() <= plain_.unready.size() && !IsStunted(before_, plain_);
-    if (!context.is_null() && !is_healthy) return unreachable_ = context, ChangeOutcome{ChangeEnd::kUnreachable};
+    if (const std::string obstacle = context.is_null() ? "" : ObstacleOfFeature(outcome); !obstacle.empty())
+      return unreachable_ = context, ChangeOutcome{ChangeEnd::kUnreachable, {Obstacle(obstacle)}};
     is_dirty_ = false;
     log_.clear();
     return ChangeOutcome();
+  }
+
+  // Returns "" if the new object with a feature is as healthy as one without it.
+  std::string ObstacleOfFeature(const ChangeOutcome& created) const {
+    if (created.end != ChangeEnd::kConverged)
+      return created.problems.empty() ? "the API server rejects it" : reports::Sentence(created.problems[0]);
+    if (ReportsProblem(plain_, before_)) {
+      return !before_.unmet.empty()      ? before_.unmet
+             : !before_.warnings.empty() ? "the operator warns: " + *before_.warnings.begin()
+                                         : "its status reports an error";
+    }
+    if (before_.unready.size() > plain_.unready.size()) {
+      const auto& [key, reason] = *std::ranges::find_if(
+          before_.unready, [this](const auto& each) { return !plain_.unready.contains(each.first); });
+      return key + " " + reason;
+    }
+    return IsStunted(before_, plain_) ? "it gets fewer objects than the sample" : "";
   }
 
   // The differences from the state that the changes begin with.
@@ -388,12 +398,46 @@ class ChangeTrial {
       if (!is_dirty_) before_ = Seen();
       return cluster_.HasCrashed() ? Settle() : outcome;
     }
+    const ChangeOutcome repaired = plan_.deletes_added ? Repair(added, fresh) : ChangeOutcome();
+    if (repaired.end == ChangeEnd::kCrashed) return repaired;
     ChangeOutcome removed = Remove(added);
     if (const Findings lost = plan_.base.hunted.Unaccepted(Losses(Seen()), "", &accepted_); !lost.empty())
       return {ChangeEnd::kNotUndone, lost, true};
     for (Finding& problem : removed.problems)
       problem.message = "after an object with the change is deleted, " + reports::Sentence(problem);
-    return removed.failed() ? removed : outcome;
+    return removed.failed() ? removed : repaired.failed() ? repaired : outcome;
+  }
+
+  // Deletes the objects that a change has added.
+  ChangeOutcome Repair(const std::set<std::string>& added, const Observation& fresh) {
+    // An operator that waits for something else may never get to them.
+    if (!fresh.unready.empty() || !fresh.unmet.empty() || !fresh.unscripted.empty()) return {};
+    BeginStep("the objects that the change has added are deleted");
+    const std::set<std::string> deleted = objects_.DeleteAmong(added, reference_);
+    if (deleted.empty()) return log_.pop_back(), ChangeOutcome();
+    const auto missing = [&](const Observation& seen, Findings* accepted) {
+      const Observation general = reference_.General(seen);
+      Findings all;
+      for (const std::string& key : deleted) all.append_range(AfterDeletion(key, fresh, general));
+      std::erase_if(all, [](const Finding& each) { return each.rule != rule::kNotRecreated; });
+      return plan_.base.hunted.Unaccepted(all, "", accepted);
+    };
+    const Duration wait = patience_ * (plan_.is_careful ? kLongerPatience : 1);
+    const Ending ending = cluster_.Await({.rest = kQuickRest,
+                                          .long_rest = kQuickLongRest,
+                                          .for_problems = wait,
+                                          .patience = wait + patience_,
+                                          .most_exits = 1,
+                                          .problems = [&](const Observation& seen) { return missing(seen, nullptr); }});
+    log_.append_range(cluster_.step().log);
+    missing(cluster_.step().end, &accepted_);
+    if (ending.trouble == Trouble::kDifferent) {
+      // This brings them back, so that they can still be left behind.
+      BeginStep("the operator is restarted");
+      cluster_.Restart();
+      Settle();
+    }
+    return {EndOf(ending.trouble), ending.problems, true, true};
   }
 
   // A feature may generate its password again, and a program may iterate over a map in another order.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/hunt/operators/oracles/recovery.h"
 #include "chaos/hunt/operators/shipped/installation.h"
 #include "chaos/hunt/operators/trials/referents.h"
 
@@ -61,6 +62,19 @@ void ChangedObjects::ProvideReferents(const Value& object) {
     if (place.world().Get(referent).is_null() && place.world().Apply(referent).ok())
       place.mirror().NoteInstalled(place.world().Get(referent));
   }
+}
+
+std::set<std::string> ChangedObjects::DeleteAmong(const std::set<std::string>& general_keys,
+                                                  const Reference& reference) {
+  HuntCluster& place = cluster_.place();
+  std::set<std::string> deleted;
+  for (const Value& object : place.mirror().Created()) {
+    const auto ref = place.world().RefTo(object);
+    if (!ref.ok() || !IsMadeAgain(ref->resource.plural)) continue;
+    const std::string key = reference.GeneralKey(KeyOf(ref->resource.plural, object));
+    if (general_keys.contains(key) && place.world().Delete(object).ok()) deleted.insert(key);
+  }
+  return deleted;
 }
 
 bool ChangedObjects::DeleteLeftovers(const Observation& at_start) {

@@ -21,6 +21,8 @@ class ChangedObjects {
   bool Create(const api::Value& stored, const api::Value& wanted);
   // Creates the objects of referents.h that this one names.
   void ProvideReferents(const api::Value& object);
+  // Deletes those objects that the operator has created and should create again. Returns their keys.
+  std::set<std::string> DeleteAmong(const std::set<std::string>& general_keys, const Reference& reference);
   // Deletes the claims, and whatever the operator has created since its start. Returns whether there were any.
   bool DeleteLeftovers(const Observation& at_start);
 

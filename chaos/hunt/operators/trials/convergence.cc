@@ -237,6 +237,7 @@ Ending OperatorCluster::Await(const Expectation& expected) {
   Ending ending = Wait(*this, expected).Run();
   step_.writes = static_cast<int>(api_->writes().size());
   step_.effective_writes = api_->effective_writes();
+  step_.reads = api_->reads();
   step_.log = api_->log();
   if (hunted_.has_real_containers) step_.crash = place_->CrashedContainer();
   step_.errors = process_->Errors();
@@ -248,6 +249,7 @@ Ending OperatorCluster::Await(const Expectation& expected) {
   step_.end.denied = api_->denied_permissions();
   if (watches_.empty()) watches_ = api_->watched();
   has_ever_started_ = true;
+  api_->EndStart();
   return ending;
 }
 

@@ -41,6 +41,22 @@ bool CanBeEdited(std::string_view resource, const Fields& fields) {
                          next != fields.end() && next->first.starts_with(part));
 }
 
+Status AddUnavailableApi(HuntCluster& cluster) {
+  const Value api = Obj({{"apiVersion", "apiregistration.k8s.io/v1"},
+                         {"kind", "APIService"},
+                         {"metadata", Obj({{"name", "v1.unavailable.kubeproof.test"}})},
+                         {"spec", Obj({{"group", "unavailable.kubeproof.test"},
+                                       {"version", "v1"},
+                                       {"groupPriorityMinimum", 100},
+                                       {"versionPriority", 100},
+                                       {"service", Obj({{"namespace", "kube-system"}, {"name", "unavailable"}})}})}});
+  if (Status applied = cluster.world().Apply(api); !applied.ok()) return applied;
+  for (const Time end = cluster.env().Now() + kTimeToShow; cluster.env().Now() < end; cluster.Wait(kCheckPeriod)) {
+    if (cluster.world().Get(api)["status"]["conditions"][0]["status"] == Value("False")) return Status::Ok();
+  }
+  return {Code::kUnavailable, "the API server does not report a missing aggregated API as unavailable"};
+}
+
 std::string Disturber::KeyOf(const Value& object) const {
   const Result<client::ObjectRef> ref = cluster_.world().RefTo(object);
   return ref.ok() ? reference_.GeneralKey(operators::KeyOf(ref->resource.plural, object)) : "";

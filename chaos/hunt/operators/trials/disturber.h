@@ -12,6 +12,9 @@ namespace kp::chaos::operators {
 // Whether edit-object knows an edit for an object with these fields.
 bool CanBeEdited(std::string_view resource, const Fields& fields);
 
+// Registers an API group whose server is missing, as that of metrics-server often is. Discovery then fails in part.
+Status AddUnavailableApi(HuntCluster& cluster);
+
 class Disturber {
  public:
   Disturber(HuntCluster& cluster, const Reference& reference) : cluster_(cluster), reference_(reference) {}

@@ -20,12 +20,12 @@ Value ParsedOrNull(std::string_view body) {
   return parsed.ok() ? *parsed : Value();
 }
 
-bool ChangesObjects(const transport::HttpRequest& request, const ApiRequest& parsed) {
+bool IsAboutObjects(const transport::HttpRequest& request, const ApiRequest& parsed) {
   const client::Resource& resource = parsed.ref.resource;
   const bool is_routine = resource.group == "coordination.k8s.io" || resource.group == "events.k8s.io" ||
                           resource.group == "authentication.k8s.io" || resource.group == "authorization.k8s.io" ||
                           (resource.group.empty() && resource.plural == "events");
-  return request.method != "GET" && !is_routine && !request.HasQuery("dryRun");
+  return !is_routine && !request.HasQuery("dryRun") && !request.headers.Has("upgrade");
 }
 
 std::string PermissionFor(const ApiRequest& request) {
@@ -73,6 +73,9 @@ void FaultyApi::BeginStep(const std::vector<TimedApiFault>& faults) {
   ++step_;
   writes_.clear();
   effective_writes_.clear();
+  reads_.clear();
+  read_in_step_.clear();
+  last_read_.clear();
   log_.clear();
   open_writes_ = 0;
   last_write_ = env_.Now();
@@ -146,7 +149,9 @@ Interception FaultyApi::Intercept(const transport::HttpRequest& request) {
   if (parsed.verb.empty()) return chosen;
   used_.insert(PermissionFor(parsed));
   const Value old = mirror_.Get(ref.resource.plural, client::MakeKey(ref.ns, ref.name));
-  if (ChangesObjects(request, parsed) && !IsLock(old) && !request.headers.Has("upgrade")) {
+  const bool is_work = IsAboutObjects(request, parsed) && !IsLock(old);
+  if (is_work && request.method == "GET") CountRead(request, parsed, chosen);
+  if (is_work && request.method != "GET") {
     writes_.push_back({request.method, request.path});
     InterceptWrite({parsed, old, step_, static_cast<int>(writes_.size())}, chosen);
     return chosen;
@@ -181,6 +186,22 @@ void FaultyApi::InterceptRead(const transport::HttpRequest& request, const ApiRe
   } else if (watches && listed_.contains(request.path) && IsCustomGroup(parsed.ref.resource.group)) {
     chosen.take = [this](const auto&, runtime::Task proceed) { stale_watches_.push_back(std::move(proceed)); };
   }
+}
+
+// Two places in an operator's code that read the same object differ in the read before them, whereas a repeated
+// reconciliation has the same pairs. The list of an informer names a version, and its library repeats it if it fails.
+void FaultyApi::CountRead(const transport::HttpRequest& request, const ApiRequest& parsed, Interception& chosen) {
+  if (parsed.verb == "watch" || (parsed.verb == "list" && request.HasQuery("resourceVersion"))) return;
+  const std::string what = request.path + "?" + std::string(request.Query("labelSelector"));
+  if (!has_started_) read_at_start_.insert(what);
+  if (read_at_start_.contains(what)) return last_read_.clear();
+  if (!read_in_step_.emplace(std::exchange(last_read_, what), what).second) return;
+  const Write read{parsed, {}, step_, -1};
+  reads_.push_back(read.target());
+  if (!Fire(FaultKind::kServerError, read, static_cast<int>(std::ranges::count(reads_, read.target())))) return;
+  chosen.faults[FaultKind::kServerError] = {};
+  log_.push_back(parsed.verb + " " + request.path + " fails");
+  last_write_ = env_.Now();
 }
 
 void FaultyApi::InterceptWrite(const Write& write, Interception& chosen) {

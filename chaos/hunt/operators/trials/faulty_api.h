@@ -49,6 +49,7 @@ class FaultyApi {
   const std::vector<ApiWrite>& writes() const { return writes_; }  // of this step
   const std::vector<std::string>& effective_writes() const { return effective_writes_; }
   // See StepRecord.
+  const std::vector<std::string>& reads() const { return reads_; }
   const std::vector<std::string>& log() const { return log_; }
   // For a fault that the caller has injected.
   void NoteFired(const TimedApiFault& fault);
@@ -61,6 +62,8 @@ class FaultyApi {
   const std::set<std::string>& watched() const { return watched_; }
   // The client is a new process, which has sent no request yet.
   void BeginLife();
+  // The reads so far belong to the operator's start. They get no faults, because an operator may exit if they fail.
+  void EndStart() { has_started_ = true; }
   // Whether any process of the operator has sent a request.
   bool was_called() const { return was_called_; }
   // Whether this fault of a plan has had an effect.
@@ -75,13 +78,14 @@ class FaultyApi {
     ApiRequest request;
     api::Value old;
     uint64_t step = 0;
-    int number = 0;  // from 1
+    int number = 0;  // from 1; -1 for a read
     std::string target() const { return request.verb + "-" + request.resource(); }
   };
 
   FaultyApi(runtime::Env& env, Mirror& mirror, FaultyApiOptions options);
   Interception Intercept(const transport::HttpRequest& request);
   void InterceptRead(const transport::HttpRequest& request, const ApiRequest& parsed, Interception& chosen);
+  void CountRead(const transport::HttpRequest& request, const ApiRequest& parsed, Interception& chosen);
   void InterceptWrite(const Write& write, Interception& chosen);
   // Returns false if the operator must not see the response.
   bool OnWritten(const Write& write, int status, const api::Value& response);
@@ -100,6 +104,11 @@ class FaultyApi {
   uint64_t step_ = 0;
   std::vector<ApiWrite> writes_;
   std::vector<std::string> effective_writes_;
+  std::vector<std::string> reads_;
+  std::string last_read_;                                       // a path with its selector
+  std::set<std::pair<std::string, std::string>> read_in_step_;  // each after the one before it
+  std::set<std::string> read_at_start_;
+  bool has_started_ = false;
   std::vector<std::string> log_;
   int open_writes_ = 0;
   Time last_write_{};

@@ -50,6 +50,13 @@ Status Neighbour::Delete() {
   return cluster_.Delete(place_ == Place::kSameNamespace ? main_ : whole).status();
 }
 
+bool Neighbour::HasCausedWork(const std::vector<std::string>& writes) const {
+  const Result<client::ObjectRef> own = cluster_.place().world().RefTo(main_);
+  return own.ok() && std::ranges::any_of(writes, [&](const std::string& write) {
+           return !(write + "/").contains("-" + own->resource.plural + "/");
+         });
+}
+
 Findings Neighbour::SharedSelectors() const {
   const Mirror& mirror = cluster_.place().mirror();
   const auto is_new = [this](const Value& object) { return !earlier_.contains(object["metadata"]["uid"].str()); };

@@ -23,6 +23,8 @@ class Neighbour {
   Status Delete();
   // The copy of the main custom resource.
   const api::Value& main() const { return main_; }
+  // Whether one of these writes, as StepRecord has them, is to another resource than that of the copy.
+  bool HasCausedWork(const std::vector<std::string>& writes) const;
   // The Services of the sample that also select pods of the copy, although the copy has Services of its own.
   Findings SharedSelectors() const;
 

@@ -15,6 +15,8 @@ using api::Value;
 constexpr char kAccountPath[] = "/var/run/secrets/kubernetes.io/serviceaccount";
 // No volume has a name with a dot.
 constexpr char kAccountVolume[] = "service.account";
+constexpr char kHosts[] = "/etc/hosts";
+constexpr size_t kLongestLabel = 63;
 constexpr std::string_view kTemporary = "/tmp/";
 
 Status WriteWithParents(const std::string& path, const std::string& text) {
@@ -125,6 +127,18 @@ void OperatorPod::AddMounts(OperatorLaunch& launch) const {
   }
 }
 
+// Programs find their pod by the host name, and some resolve that name. Source: the kubelet's
+// truncatePodHostnameIfNeeded.
+Status OperatorPod::NameHost(OperatorLaunch& launch) const {
+  const Value& pod = options_.installed.pod;
+  const std::string name(pod["spec"]["hostname"].AsString(pod["metadata"]["name"].AsString()).substr(0, kLongestLabel));
+  launch.host_name = name.substr(0, name.find_last_not_of("-.") + 1);
+  const Result<std::string> hosts = containers::ReadFile(kHosts);
+  const std::string own = cluster_.directory() + "/operator.hosts";
+  launch.mounts.try_emplace(kHosts, own);
+  return containers::WriteFile(own, (hosts.ok() ? *hosts : "") + "\n127.0.0.1 " + launch.host_name + "\n");
+}
+
 Result<OperatorLaunch> OperatorPod::Prepare() {
   prober_.reset();
   is_probing_ = is_ready_ = false;
@@ -133,6 +147,7 @@ Result<OperatorLaunch> OperatorPod::Prepare() {
     launch.environment = VariablesOf(options_.installed.pod, container_, std::bind_front(&OperatorPod::Source, this));
     if (Status written = WriteVolumes(); !written.ok()) return written;
     AddMounts(launch);
+    if (Status named = options_.can_mount ? NameHost(launch) : Status::Ok(); !named.ok()) return named;
   }
   if (Status written = WriteCredentials(launch); !written.ok()) return written;
   if (options_.takes_arguments) launch.command = WithShippedArguments(launch.command, container_, launch.environment);

@@ -40,6 +40,7 @@ class OperatorPod {
   api::Value Source(const std::string& resource, const std::string& name) const;
   std::string DirectoryOf(const std::string& volume) const;
   Status WriteCredentials(OperatorLaunch& launch) const;
+  Status NameHost(OperatorLaunch& launch) const;
   void AddMounts(OperatorLaunch& launch) const;
 
   HuntCluster& cluster_;

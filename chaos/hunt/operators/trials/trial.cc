@@ -80,6 +80,7 @@ class Trial {
   bool Plans(Disturbance disturbance) const {
     return !plan_.faults.empty() && plan_.faults[0].disturbance == disturbance;
   }
+  bool FailsRead(int step) const { return std::ranges::any_of(FaultsOf(step), &TimedApiFault::is_at_read); }
   bool PlansPolicy() const { return Plans(Disturbance::kForegroundDeletion) || Plans(Disturbance::kOrphanDeletion); }
   // After a disturbance, only the deletion can still be compared.
   bool Skips(int step) const {
@@ -121,6 +122,7 @@ class Trial {
     api.DelayEvents(Plans(FaultKind::kSlowWatch, step));
     if (step == 1 && Plans(Disturbance::kStuckPods)) NoteDisturbance(), is_disturbed_ = true;
     if (step == 1 && Plans(Disturbance::kLateDependencies) && !BeginAlone()) return;
+    if (step == 1 && Plans(Disturbance::kUnavailableApi) && !BreakDiscovery()) return;
     if (Status done = Perform(step); !done.ok() || !IsFine())
       return IsFine() ? Fail(step, done, Trouble::kInvalidSample) : void();
     if (Merges(step)) return void(record_.steps.emplace_back());
@@ -189,6 +191,15 @@ class Trial {
     return AwaitOtherWork(1);
   }
 
+  // Most operators read the discovery documents at their start.
+  bool BreakDiscovery() {
+    if (Status added = AddUnavailableApi(cluster_.place()); !added.ok())
+      return Fail(1, added, Trouble::kEnvironment), false;
+    NoteDisturbance();
+    cluster_.Restart();
+    return true;
+  }
+
   void Meet(Neighbour::Place place) {
     Neighbour neighbour(cluster_, plan_.scenario, place);
     cluster_.BeginStep({});
@@ -196,9 +207,12 @@ class Trial {
     if (!neighbour.Create().ok()) return;
     NoteDisturbance();
     if (!AwaitOtherWork(1)) return;
-    if (cluster_.api().effective_writes().empty()) return void(record_.unfired.push_back(ToText(plan_.faults)));
     const Observation usual = plan_.reference->General(record_.steps[1].end);
     const bool has_pods = cluster_.step().end.running.size() > usual.running.size();
+    // Which of several custom resources the pods belong to is unknown.
+    const bool is_served = usual.given.size() == 1 && !usual.running.empty()
+                               ? has_pods
+                               : neighbour.HasCausedWork(cluster_.api().effective_writes());
     const Findings shared = Unaccepted(1, neighbour.SharedSelectors(), &record_.accepted);
     std::vector<std::string> log = cluster_.step().log;
     cluster_.BeginStep({});
@@ -222,7 +236,8 @@ class Trial {
     record_.steps[1] = cluster_.step();
     record_.steps[1].log.insert(record_.steps[1].log.begin(), log.begin(), log.end());
     if (ending.trouble == Trouble::kNone && !shared.empty()) ending = {Trouble::kDifferent, shared};
-    if (ending.trouble != Trouble::kNone) End(1, ending);
+    if (ending.trouble != Trouble::kNone) return End(1, ending);
+    if (!is_served) record_.unfired.push_back(ToText(plan_.faults));
   }
 
   // Returns whether an object or a pod has been disturbed.
@@ -328,7 +343,7 @@ class Trial {
     const auto problems = [this, step, &reference](const Observation& seen) {
       return plan_.bystanders.empty() ? Unaccepted(step, WrongState(step, reference.General(seen))) : Findings();
     };
-    return {.rest = plan_.bystanders.empty() && !IsRecovering() ? kStay : kRestOfStart,
+    return {.rest = plan_.bystanders.empty() && !IsRecovering() && !FailsRead(step) ? kStay : kRestOfStart,
             .long_rest = kLongStay,
             .for_problems = patience(),
             .patience = patience() + 2 * std::chrono::milliseconds(reference.run().steps[index].work_ms),
@@ -395,6 +410,9 @@ class Trial {
       if (plan_.bystanders.empty()) {
         const Observation general = reference->General(seen);
         if (!IsRecovering()) problems = reference->NeedlessDeletions(index, general, is_stale);
+        if (FailsRead(step))
+          problems.append_range(
+              reference->Regenerated(index, reference->General(record_.steps[index - 1].end), general));
         for (Finding& each : WrongState(step, general)) problems.push_back(std::move(each));
       }
       problems = Unaccepted(step, problems, &record_.accepted);

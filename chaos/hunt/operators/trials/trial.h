@@ -11,6 +11,10 @@
 
 namespace kp::chaos::operators {
 
+// The factor for the runs that confirm a finding. The default patience then outlasts the 60 s after which kopf repeats
+// a handler that has failed.
+inline constexpr int kLongerPatience = 4;
+
 struct RunPlan {
   const HuntedOperator& hunted;
   HostAbilities host;

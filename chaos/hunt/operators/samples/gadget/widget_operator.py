@@ -21,10 +21,21 @@ For each Widget in any namespace it keeps a Deployment and a Service, once the S
   logs-only        reports Ready, but keeps logging an error as controller-runtime does
   polls            is sound too, and repeats a write that changes nothing while it waits for its pods
   overtaken        records a generation as done that it has not applied
+  generates        is sound too, and keeps a Secret with a random token
+  regenerates      replaces that token if it cannot read the Secret
+  discovers        exits at its start if any API group is unavailable
+  finds-itself     is sound too, and first looks for its own pod by the host name
+  serves-one       is sound too, and gives no objects to a Widget with another name than w
+  forgets-metrics  creates the Service of the feature `metrics` only when the Widget has changed
+  inherits         copies the Widget's labels to its Service, and never removes one
+  breaks-new       panics for a Widget that has the immutable field `persistent`
+  rejects-metrics  reports an error for a Widget with the feature `metrics`
+  deaf             is ready at once, and ignores the specification
 """
 
 import contextlib
 import random
+import secrets
 import socket
 import sys
 import time
@@ -42,10 +53,20 @@ def path_of(widget: Any, plural: str, group: str = "/api/v1") -> str:
     return f"{group}/namespaces/{widget['metadata']['namespace']}/{plural}"
 
 
+def is_applied(widget: Any) -> bool:
+    return bool(widget.get("status", {}).get("observedGeneration") == widget["metadata"]["generation"])
+
+
 class WidgetOperator(Operator):
     def __init__(self, variant: str) -> None:
         super().__init__(variant)
         self.salt = random.random() if variant == "shuffles" else 0
+        if variant == "discovers":
+            for group in self.call("GET", "/apis")["groups"]:
+                self.call("GET", "/apis/" + group["preferredVersion"]["groupVersion"])
+        if variant == "finds-itself":
+            pod = self.call("GET", "/api/v1/namespaces/default/pods/" + socket.gethostname())
+            print("runs in", pod["metadata"]["name"], "at", socket.gethostbyname(socket.gethostname()), flush=True)
 
     def patch(self, widget: Any, body: Any, part: str = "") -> None:
         self.call("PATCH", f"{path_of(widget, 'widgets', WIDGETS)}/{widget['metadata']['name']}{part}", body)
@@ -75,6 +96,8 @@ class WidgetOperator(Operator):
         if not metrics.get("enabled"):
             if exists:
                 self.call("DELETE", f"{services}/{name}")
+        elif self.variant == "forgets-metrics" and not exists and is_applied(widget):
+            return
         elif self.variant == "keeps-port":
             self.ensure(widget, services, name, spec=spec)
         elif self.variant == "needs-budget":
@@ -83,6 +106,20 @@ class WidgetOperator(Operator):
             if self.variant == "leaks" and not exists:
                 self.call("POST", services, {"metadata": {"name": name}, "spec": spec})
             self.keep(widget, services, name, spec)
+
+    def copy_labels(self, widget: Any, path: str) -> None:
+        labels = widget["metadata"].get("labels", {})
+        if not labels.items() <= self.call("GET", path)["metadata"].get("labels", {}).items():
+            self.call("PATCH", path, {"metadata": {"labels": labels}})
+
+    def keep_token(self, widget: Any) -> None:
+        path, name = path_of(widget, "secrets"), widget["metadata"]["name"] + "-token"
+        try:
+            self.ensure(widget, path, name, stringData={"token": secrets.token_hex()})
+        except urllib.error.HTTPError:
+            if self.variant == "generates":
+                raise
+            self.call("PATCH", f"{path}/{name}", {"stringData": {"token": secrets.token_hex()}})
 
     def keep_objects(self, widget: Any) -> bool:
         """Returns whether the pods are ready."""
@@ -99,6 +136,10 @@ class WidgetOperator(Operator):
         if self.variant not in ("sweeps", "swallows") or "status" not in widget:
             with contextlib.suppress(*[urllib.error.HTTPError] * (self.variant == "swallows")):
                 self.keep(widget, path_of(widget, "services"), name, {"selector": selector, "ports": [{"port": 80}]})
+        if self.variant == "inherits":
+            self.copy_labels(widget, f"{path_of(widget, 'services')}/{name}")
+        if self.variant in ("generates", "regenerates"):
+            self.keep_token(widget)
         self.keep_metrics(widget, selector)
         return bool(deployment["status"].get("readyReplicas", 0) == widget["spec"]["replicas"])
 
@@ -128,11 +169,17 @@ class WidgetOperator(Operator):
             owner = {"apiVersion": widget["apiVersion"], "kind": "Widget", "name": meta["name"], "uid": meta["uid"]}
             self.call("PATCH", f"{path_of(widget, 'secrets')}/{widget['spec']['secretName']}",
                       {"metadata": {"ownerReferences": [owner]}})
+        if self.variant == "breaks-new" and widget["spec"]["persistent"]:
+            raise NotImplementedError("persistent")
         generation = meta["generation"]
         if self.variant == "overtaken" and old.get("observedGeneration") == generation and old["phase"] == "Ready":
             return None
         if not has_secret or (self.variant == "gives-up" and old.get("phase") == "Waiting"):
             phase = "Waiting"
+        elif self.variant == "serves-one" and meta["name"] != "w":
+            phase = "Unsupported"
+        elif self.variant == "rejects-metrics" and "metrics" in widget["spec"]:
+            phase = "Error"
         else:
             phase = "Ready" if self.keep_objects(widget) or self.variant in ("optimistic", "overtaken") else "Pending"
         if self.variant == "overtaken":
@@ -147,7 +194,10 @@ class WidgetOperator(Operator):
 
     def reconcile(self) -> None:
         for widget in self.call("GET", WIDGETS + "/widgets")["items"]:
-            self.reconcile_widget(widget)
+            if self.variant != "deaf":
+                self.reconcile_widget(widget)
+            elif "status" not in widget:
+                self.patch(widget, {"status": {"phase": "Ready"}}, "/status")
 
 
 if __name__ == "__main__":

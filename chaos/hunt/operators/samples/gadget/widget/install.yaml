@@ -22,6 +22,10 @@ spec:
             properties:
               replicas: {type: integer, minimum: 1}
               secretName: {type: string, minLength: 1}
+              persistent:
+                type: boolean
+                default: false
+                x-kubernetes-validations: [{rule: self == oldSelf, message: is immutable}]
               config: {type: object, additionalProperties: {type: string}}
               nodeSelector: {type: object, additionalProperties: {type: string}}
               tolerations:
@@ -41,6 +45,7 @@ rules:
 - apiGroups: ["", apps, samples.kubeproof.dev]
   resources: [secrets, services, deployments, widgets, widgets/status, widgets/finalizers]
   verbs: ["*"]
+- {apiGroups: [""], resources: [pods], verbs: [get]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
