@@ -89,12 +89,12 @@ Result<std::vector<SavedFinding>> ReadFindings(const FindingsReplay& replay) {
   return findings;
 }
 
-std::vector<std::string> WordsOf(const SavedFinding& finding, const std::vector<std::string>& command) {
-  const std::string out = "runs/replay/" + std::filesystem::path(finding.path).stem().string();
+std::vector<std::string> WordsOf(const SavedFinding& finding, const FindingsReplay& replay) {
+  const std::string out = replay.out + "/" + std::filesystem::path(finding.path).stem().string();
   std::vector<std::string> words = {"kubeproof", "hunt", "operator", "--out", out};
   words.insert(words.end(), finding.flags.begin(), finding.flags.end());
   words.emplace_back("--");
-  words.insert(words.end(), command.begin(), command.end());
+  words.insert(words.end(), replay.command.begin(), replay.command.end());
   return words;
 }
 
@@ -104,11 +104,11 @@ struct RunningReplay {
   Result<int> process;
 };
 
-RunningReplay StartReplay(const SavedFinding& finding, const std::vector<std::string>& command) {
+RunningReplay StartReplay(const SavedFinding& finding, const FindingsReplay& replay) {
   std::vector<std::string> environment;
   for (char** variable = environ; *variable != nullptr; ++variable) environment.emplace_back(*variable);
   containers::Fd output(memfd_create("output", MFD_CLOEXEC));
-  const Result<int> process = containers::Spawn("/proc/self/exe", WordsOf(finding, command),
+  const Result<int> process = containers::Spawn("/proc/self/exe", WordsOf(finding, replay),
                                                 {containers::kNullFile, output.get(), output.get()}, environment);
   return {&finding, std::move(output), process};
 }
@@ -164,15 +164,14 @@ int ReplayFindings(const FindingsReplay& replay) {
   if (!findings.ok()) return Complain("replay", findings.status().message(), kUsage);
   if (replay.is_dry_run) {
     for (const SavedFinding& finding : *findings)
-      std::puts(reports::Printable(reports::ShellLine(WordsOf(finding, replay.command))).c_str());
+      std::puts(reports::Printable(reports::ShellLine(WordsOf(finding, replay))).c_str());
     return kNothingToJudge;
   }
   // A replay mostly waits.
   std::deque<RunningReplay> running;
   std::vector<int> codes;
   for (auto next = findings->begin(); codes.size() < findings->size(); running.pop_front()) {
-    while (next != findings->end() && std::ssize(running) <= Cores())
-      running.push_back(StartReplay(*next++, replay.command));
+    while (next != findings->end() && std::ssize(running) <= Cores()) running.push_back(StartReplay(*next++, replay));
     codes.push_back(FinishReplay(running.front()));
   }
   return Concluded(codes);

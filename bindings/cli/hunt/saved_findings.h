@@ -17,6 +17,7 @@ struct FindingsReplay {
   std::vector<std::string> command;  // the operator's
   std::string only = "*";            // a pattern for the rules
   bool is_dry_run = false;
+  std::string out = "runs/replay";  // it gets a subdirectory for each finding
 };
 
 // Returns the exit code: that of a failure if any finding recurs, and that of a pass only if each replay has passed.

@@ -55,6 +55,8 @@ int RunReplay(int argc, char** argv) {
   Flags flags{std::string(kReplay)};
   flags.Text("only", &only);
   flags.Boolean("dry-run", &is_dry_run);
+  std::string out = FindingsReplay().out;
+  flags.Text("out", &out);
   std::vector<char*> rest = {argv[0]};
   std::vector<std::string> paths;
   char** const separator = std::find(argv, argv + argc, std::string_view("--"));
@@ -70,8 +72,10 @@ int RunReplay(int argc, char** argv) {
   if (separator != argv + argc) {
     if (paths.empty() || separator + 1 == argv + argc)
       return Complain(kReplay, "expected the files of findings before --, and the operator's command after it", kUsage);
-    return ReplayFindings({paths, {separator + 1, argv + argc}, only, is_dry_run});
+    if (out.empty()) return Complain(kReplay, "--out: expected a directory", kUsage);
+    return ReplayFindings({paths, {separator + 1, argv + argc}, only, is_dry_run, out});
   }
+  if (flags.Given("out")) return Complain(kReplay, "--out needs an operator's command after --", kUsage);
   if (paths.size() != 1) return Complain(kReplay, "expected the directory of one run, such as runs/latest", kUsage);
   const Result<reports::RunRecord> run = ReadRun(paths[0]);
   if (!run.ok()) return Complain(kReplay, run.status().message(), kUsage);

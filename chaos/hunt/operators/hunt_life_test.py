@@ -87,7 +87,9 @@ class HuntLife(unittest.TestCase):
         self.assertIn("configmaps default/settings is not created again after it was deleted", said)
         shutil.copytree(self.project / "out/findings", self.project / "test")
         self.assertRegex(self.kubeproof(1, "replay", "test", "--", *operator("once")), r"FAIL: 0 of \d")
-        self.assertRegex(self.kubeproof(0, "replay", "test", "--", *operator("sound")), r"PASS: (\d) of \1")
+        said = self.kubeproof(0, "replay", "test", "--out", "fixed", "--", *operator("sound"))
+        self.assertRegex(said, r"PASS: (\d) of \1")
+        self.assertTrue(list(self.project.glob("fixed/*/results.json")))
         [entry] = [each["patch"] for each in self.stored("results.json")["findings"] if each["rule"] == "not-recreated"]
         (self.project / "accepted.yaml").write_text(entry, encoding="utf-8")
         self.hunt(0, "once", SAMPLE, "--plan=delete-object@1.configmaps/settings", "--accept=accepted.yaml")
