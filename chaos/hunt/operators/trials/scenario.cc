@@ -176,6 +176,22 @@ void CollectChanges(decltype(CommonChange) change_of, const Value& value, FieldC
   }
 }
 
+// Keeps the first of the largest numbers of replicas, if it is above 1.
+void CollectLargestGroup(const Value& value, FieldChange place, std::optional<FieldChange>& largest) {
+  place.path.emplace_back();
+  for (size_t i = 0; i < value.items().size(); ++i) {
+    place.path.back() = i;
+    CollectLargestGroup(value[i], place, largest);
+  }
+  for (const auto& [key, member] : value.members()) {
+    place.path.back() = std::string(key.text());
+    CollectLargestGroup(member, place, largest);
+    const auto [kind, changed] = CommonChange(std::string(key.text()), member);
+    if (kind == "replicas" && member.AsInt() > 1 && (!largest || changed.AsInt() > largest->value.AsInt()))
+      largest = {place.path, FieldChange::Action::kSet, changed};
+  }
+}
+
 }  // namespace
 
 const Value& Scenario::main() const {
@@ -279,8 +295,13 @@ std::vector<Scenario> ChangeScenarios(const Sample& sample, const Value& stored,
   const auto of_component =
       changes.contains("replicas") ? std::nullopt : NearestField(stored, schema, "replicas", TwoReplicas);
   if (of_component) changes.emplace("replicas", *of_component);
+  // A single replica may be a coordinator, which cannot be scaled.
+  std::optional<FieldChange> largest;
+  CollectLargestGroup(original["spec"], {{"spec"}}, largest);
+  if (largest && changes.at("replicas").value == Value(2)) changes.emplace("group", *largest);
   std::vector<Scenario> scenarios;
-  for (const auto& [kind, purpose] : {std::pair("replicas", Purpose::kScaling),
+  for (const auto& [kind, purpose] : {std::pair("group", Purpose::kScaling),
+                                      {"replicas", Purpose::kScaling},
                                       {"image", Purpose::kUpdate},
                                       {"storage", Purpose::kExpansion},
                                       {"suspend", Purpose::kSuspension},

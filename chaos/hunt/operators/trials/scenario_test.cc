@@ -24,6 +24,14 @@ TEST(ChangeScenarios, UnsetReplicasOfAComponentAreRaisedAndThenSetToOne) {
   EXPECT_EQ(scaling.steps.at(2).spec["proxy"]["replicas"], Value(1));
 }
 
+TEST(ChangeScenarios, TheLargestGroupIsScaledTooIfTheNearestHasOneReplica) {
+  const std::vector<Scenario> both = ScenariosOf("{head: {replicas: 1}, io: {replicas: 2}, workers: {replicas: 3}}");
+  ASSERT_EQ(both.size(), 2);
+  EXPECT_EQ(both[0].name, "db.yaml:spec.workers.replicas");
+  EXPECT_EQ(both[1].name, "db.yaml:spec.head.replicas");
+  EXPECT_EQ(ScenariosOf("{head: {replicas: 2}, workers: {replicas: 3}}").size(), 1);
+}
+
 TEST(ChangeScenarios, AComponentThatIsMissingOrTurnedOffIsNotScaled) {
   EXPECT_TRUE(ScenariosOf("{}").empty());
   EXPECT_TRUE(ScenariosOf("{proxy: {enabled: false}}").empty());
