@@ -87,6 +87,10 @@ class HuntFeatures(unittest.TestCase):
     def test_the_objects_of_the_user_outlast_the_sample(self):
         self.assertIn("secrets default/password is deleted with the custom resource", self.disturb("adopts", "none"))
 
+    def test_an_annotation_on_an_object_of_another_owner_is_minor(self):
+        self.assertRegex(self.hunt(0, "annotates", SAMPLE, "--only=stuck-pods"),
+                         "risk .*services default/w-of-another is changed")
+
     def test_the_plan_none_runs_all_scenarios(self):
         said = self.hunt(0, "sound", "--plan=none")
         self.assertIn("the operator got through: creation, scaling, deletion", said)
@@ -113,6 +117,12 @@ class HuntFeatures(unittest.TestCase):
     def test_a_write_that_fails_is_repeated(self):
         self.assertIn("services default/w is missing", self.disturb("swallows", "server-error@1.create-services"))
 
+    def test_the_same_request_has_one_cause_in_the_creation_and_the_recreation(self):
+        # The Service is missing, or lacks its annotation.
+        self.assertIn("2 findings in", self.hunt(1, "swallows", SAMPLE, "--only=server-error", "--duration=10m"))
+        for step in 1, 3:
+            self.assertEqual(self.ends()[f"widget.yaml server-error@{step}.create-services"], "failed")
+
     def test_a_read_that_fails_is_no_missing_object(self):
         said = self.disturb("regenerates", "server-error@2.get-secrets.2")
         self.assertIn("secrets default/w-token: data.token is generated again", said)
@@ -138,6 +148,16 @@ class HuntFeatures(unittest.TestCase):
     def test_the_objects_of_a_feature_are_created_again(self):
         self.assertIn("services default/w-metrics is not created again",
                       self.change("forgets-metrics", "spec.metrics.enabled: true"))
+
+    def test_an_object_that_need_not_be_created_again_is_still_not_left_behind(self):
+        accepted = self.out / "accepted.yaml"
+        accepted.write_text("- {finding: not-recreated, reason: it is not watched}\n", encoding="utf-8")
+        said = self.hunt(1, "loses-metrics", "--generate", SAMPLE, "--change=Widget w spec.metrics.enabled: true",
+                         f"--accept={accepted}")
+        self.assertIn("services default/w-metrics is left behind", said)
+
+    def test_a_panic_after_the_deletion_of_an_object_is_confirmed(self):
+        self.assertIn("the operator panics: KeyError", self.change("misses-metrics", "spec.metrics.enabled: true"))
 
     def test_an_immutable_value_is_tried_on_a_new_object(self):
         self.assertRegex(self.change("breaks-new", "spec.persistent: true"),

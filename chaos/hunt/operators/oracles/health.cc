@@ -100,8 +100,7 @@ bool MayBeBlocked(const RunRecord& run, const Findings& problems) {
 }
 
 bool MayBeBlocked(const RunRecord& run, const Findings& problems, int step) {
-  const bool has_created = std::ranges::any_of(run.steps[static_cast<size_t>(step)].effective_writes,
-                                               [](const std::string& write) { return write.starts_with("create-"); });
+  const bool has_created = !run.steps[static_cast<size_t>(step)].end.creations.empty();
   Findings others = problems;
   for (Finding& each : others) {
     if (!has_created && each.rule == rule::kMissing) each.rule = rule::kDiffers;

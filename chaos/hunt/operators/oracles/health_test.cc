@@ -7,7 +7,7 @@ namespace {
 
 TEST(Health, AMissingObjectHasNoVerdictOnlyIfAnOperatorThatIsCutOffHasCreatedNothing) {
   const Findings missing = {{.rule = rule::kMissing, .object = "services a/db"}};
-  RunRecord run{.steps = {{.effective_writes = {"update-dbs/status"}}, {.effective_writes = {"create-secrets"}}}};
+  RunRecord run{.steps = {{}, {.end = {.creations = {{"secrets a/db", 1}}}}}};
   EXPECT_FALSE(MayBeBlocked(run, missing, 0));
   run.is_cut_off = true;
   EXPECT_TRUE(MayBeBlocked(run, missing, 0));

@@ -32,7 +32,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StepRecord, end, writes, effective_writes, re
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, steps, trouble, troubled_step, problems, unfired, watched,
                                    used_permissions, denied_permissions, unscripted, is_cut_off, accepted, notes,
                                    last_words, command, exits, pods, ready_pods, stored)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangeOutcome, end, problems, reacted, had_effect, declined, log, errors)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangeOutcome, end, problems, reacted, had_effect, declined, log, errors,
+                                   follows_deletion)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ChangeRecord, run, outcomes)
 
 // Unlike JSON, CBOR also takes the lines of a log that are not UTF-8.

@@ -116,6 +116,7 @@ struct ChangeOutcome {
   bool declined = false;              // the operator reported a problem with it, or the API server rejected it
   std::vector<std::string> log = {};  // the operator's writes, if the change has failed
   std::vector<std::string> errors = {};
+  bool follows_deletion = false;  // of the objects that the change has added
 
   bool failed() const { return end >= ChangeEnd::kCrashed; }
 };

@@ -79,7 +79,7 @@ Findings WithCauses(Findings problems, const std::string& owner) {
 bool IsMinor(const Finding& problem) {
   return problem.rule == rule::kNotReverted || problem.rule == rule::kFailsSilently ||
          problem.rule == rule::kPodsNotUpdated || problem.cause == kPassedOn || problem.cause == kTrace ||
-         problem.cause == kShared || problem.cause == kInherited;
+         problem.cause == kShared || problem.cause == kInherited || problem.cause == kAnnotated;
 }
 
 int GravityOf(const Finding& problem) {

@@ -20,6 +20,8 @@ inline constexpr char kPassedOn[] = "passed-on";
 // The cause of all labels and annotations that objects keep after they were removed from the custom resource's
 // metadata.
 inline constexpr char kInherited[] = "inherited-metadata";
+// The cause of changes to objects of other owners that touch only their annotations.
+inline constexpr char kAnnotated[] = "annotated";
 
 // Gives each problem the cause by which it is recognized in other runs. `owner` is the name of the custom resource,
 // without which the names of its objects are the same in all samples.

@@ -45,7 +45,14 @@ agent-sandbox:
     shows: networkpolicies/* is refused repeatedly
     flags: [--generate, --scenario=manual-pdb/sandboxtemplate.yaml,
             '--change=SandboxTemplate secure-template spec.networkPolicy.ingress[0].from[0]: {}']
-dask: {sample: simplecluster.yaml, findings: []}
+dask:
+  sample: simplecluster.yaml
+  # The operator has no handler for a change of the scheduler.
+  accepted: ["deployments *-scheduler: spec.template.* stays", "deployments *-worker-* is missing"]
+  findings:
+  - id: workers-are-never-created
+    shows: daskworkergroups * is missing
+    flags: [--scenario=simplecluster.yaml, --plan=server-error@1.create-daskworkergroups]
 rabbitmq:
   sample: base/rabbitmq_v1beta1_rabbitmqcluster.yaml
   # Sieve's issues 648, 758 and 782 are still in this release.

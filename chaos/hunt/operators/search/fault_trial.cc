@@ -92,12 +92,30 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
                             search_.Unaccepted(run.problems, scenario_.MomentOf(run.troubled_step)));
     if (finding_.problems.empty()) return Finish(End::kPassed);
     finding_.plan = plan_;
+    if (RepeatsCreation(run.troubled_step)) TakeCausesOfCreation();
     // A disturbance after the work of a step has no counterpart in the run without it.
     const bool is_comparable = !IsDisturbance() || (plan_[0].target.empty() && !HasCopy());
     finding_.story =
         StoryOf(run, is_comparable ? &baseline_->reference->run() : nullptr, FirstStep(), run.troubled_step);
     suspected_ = finding_.problems;
     Confirm();
+  }
+
+  // Whether the only fault hits a request that the recreation shares with the creation. A stale cache differs there.
+  bool RepeatsCreation(int step) const {
+    const TimedApiFault& fault = plan_[0];
+    const StepRecord& creation = baseline_->reference->run().steps[1];
+    return plan_.size() == 1 && fault.step == step && fault.fault != FaultKind::kStaleReads &&
+           scenario_.steps[static_cast<size_t>(step) - 1].kind == Step::Kind::kRecreate &&
+           std::ranges::contains(fault.is_at_read() ? creation.reads : creation.effective_writes, fault.target);
+  }
+
+  void TakeCausesOfCreation() {
+    for (Finding& problem : finding_.problems) {
+      Finding plain = problem;
+      plain.cause.clear();
+      problem.cause = ReproducerAt(scenario_, 1, {plain}).problems[0].cause;
+    }
   }
 
   void Confirm() {

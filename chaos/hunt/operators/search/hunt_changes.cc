@@ -147,7 +147,7 @@ class ChangeSearch {
   ChangeExperiment TakeExperiment(Subject& subject) {
     const ObjectChange* first = subject.waiting.front();
     subject.waiting.pop_front();
-    ChangeExperiment experiment{{first}, !IsProbed(*first)};
+    ChangeExperiment experiment{{first}, !IsProbed(*first), deletes_added_};
     const auto can_join = [this](const ObjectChange* each) {
       return !alone_.contains(each) && !each->change.is_typical && (IsProbed(*each) || each->change.is_embedded) &&
              !fields_[FieldOf(*each)].has_finding;
@@ -199,14 +199,14 @@ class ChangeSearch {
       subject->waiting.pop_front();
     }
     if (experiments.empty()) return BeginNext();
-    Start(*subject, experiments, !selection_.change.empty(), deletes_added_,
+    Start(*subject, experiments, !selection_.change.empty(),
           std::bind_front(&ChangeSearch::OnExplored, this, std::ref(*subject), subject->barren_runs, experiments));
   }
 
   void Start(const Subject& subject, const std::vector<ChangeExperiment>& experiments, bool is_careful,
-             bool deletes_added, const RunPool::Done& done) {
+             const RunPool::Done& done) {
     ChangePlan plan{search_.PlanOf(subject.baseline->scenario), experiments, is_careful,
-                    [this] { return campaign_.budget().Remains(); }, deletes_added};
+                    [this] { return campaign_.budget().Remains(); }};
     plan.base.reference = &*subject.baseline->reference;
     plan.base.steps = subject.baseline->scenario.steps.size() - 1;
     ++open_runs_;
@@ -241,11 +241,12 @@ class ChangeSearch {
         if (outcome == nullptr || is_unclear) {
           again.push_back(change);
         } else {
-          Judge(subject, {{change}, experiment.with_creation}, *outcome, each_time);
+          Judge(subject, {{change}, experiment.with_creation, outcome->follows_deletion}, *outcome, each_time);
         }
       }
     }
     subject.waiting.splice(subject.waiting.begin(), again);
+    StopIfAllIgnored();
   }
 
   void Judge(Subject& subject, const ChangeExperiment& experiment, const ChangeOutcome& outcome, Duration duration) {
@@ -286,15 +287,15 @@ class ChangeSearch {
     if (outcome.end == ChangeEnd::kBusy) return Undecided(name, reports::Sentence(outcome.problems.front()), duration);
     if (outcome.reacted || outcome.failed()) return search_.Record({name, End::kPassed, "", duration});
     search_.Record({name, End::kNoEffect, "the operator wrote nothing after the change", duration});
-    StopIfAllIgnored();
+    ++ignored_;
   }
 
   void StopIfAllIgnored() {
     const bool has_reacted = std::ranges::any_of(fields_, [](const auto& each) { return each.second.has_effect; }) ||
                              campaign_.coverage().effective > 0;
-    if (++ignored_ != kMostIgnoredChanges || has_reacted || selection_.is_explicit()) return;
-    campaign_.claim().Doubt("the hunt has stopped, because the operator ignored its first " + std::to_string(ignored_) +
-                            " changes; " +
+    if (ignored_ < kMostIgnoredChanges || has_reacted || selection_.is_explicit()) return;
+    campaign_.claim().Doubt("the hunt has stopped, because the operator ignored its first " +
+                            std::to_string(kMostIgnoredChanges) + " changes; " +
                             AdviceFor(search_.has_default_answers() ? Hindrance::kAnswers : Hindrance::kTime) +
                             ", or name the fields with --fields");
     search_.pool().Stop();
@@ -316,19 +317,17 @@ class ChangeSearch {
     if (!search_.BeginConfirmation(suspicion.problems, retry)) return;
     const auto found = std::make_shared<std::vector<Findings>>();
     for (int i = 0; i < kRepetitions; ++i) {
-      Start(
-          subject, {experiment}, true, IsUnrepaired(suspicion.problems),
-          [=, this](const ChangeRecord& record, Duration) {
-            const bool has_failed = !record.outcomes.empty() && record.outcomes[0].failed();
-            found->push_back(has_failed ? CommonProblems(record.outcomes[0].problems, suspicion.problems) : Findings());
-            if (found->size() < kRepetitions) return;
-            if (!record.outcomes.empty() && record.outcomes[0].end == ChangeEnd::kBusy) {
-              Undecided(suspicion.change, reports::Sentence(record.outcomes[0].problems.front()), duration);
-            } else {
-              OnRepeated(*experiment.changes[0], suspicion, *found, duration);
-            }
-            search_.EndConfirmation(suspicion.problems);
-          });
+      Start(subject, {experiment}, true, [=, this](const ChangeRecord& record, Duration) {
+        const bool has_failed = !record.outcomes.empty() && record.outcomes[0].failed();
+        found->push_back(has_failed ? CommonProblems(record.outcomes[0].problems, suspicion.problems) : Findings());
+        if (found->size() < kRepetitions) return;
+        if (!record.outcomes.empty() && record.outcomes[0].end == ChangeEnd::kBusy) {
+          Undecided(suspicion.change, reports::Sentence(record.outcomes[0].problems.front()), duration);
+        } else {
+          OnRepeated(*experiment.changes[0], suspicion, *found, duration);
+        }
+        search_.EndConfirmation(suspicion.problems);
+      });
     }
   }
 

@@ -1,5 +1,6 @@
 #include "chaos/hunt/operators/trials/bystanders.h"
 
+#include "chaos/hunt/operators/oracles/signature.h"
 #include "chaos/hunt/operators/shipped/installation.h"
 #include "chaos/hunt/operators/shipped/permissions.h"
 
@@ -25,6 +26,13 @@ Value Renamed(const Value& value, const std::string& owner) {
   if (value.is_array() || value.is_object()) return value.is_array() ? Value::Array(items) : Value::Object(members);
   const size_t at = value.AsString().find(owner);
   return at == std::string_view::npos ? value : Value(value.str().insert(at + owner.size(), kOtherSuffix));
+}
+
+Value WithoutAnnotations(const Value& object) {
+  Value plain = object.Without("status");
+  for (const char* field : {"annotations", "resourceVersion", "generation", "managedFields"})
+    plain = plain.Without({"metadata", field});
+  return plain;
 }
 
 }  // namespace
@@ -60,8 +68,9 @@ void Bystanders::Create(const std::vector<Value>& objects) {
     const auto ref = world.RefTo(bystander);
     if (!ref.ok() || !world.Apply(bystander.With({"metadata", "ownerReferences"}, api::Arr({reference}))).ok())
       continue;
-    cluster_.place().mirror().NoteSupporting(world.Get(bystander));
-    bystanders_[KeyOf(ref->resource.plural, bystander)] = bystander;
+    const Value stored = world.Get(bystander);
+    cluster_.place().mirror().NoteSupporting(stored);
+    bystanders_[KeyOf(ref->resource.plural, bystander)] = stored.is_null() ? bystander : stored;
   }
 }
 
@@ -78,6 +87,9 @@ Findings Bystanders::Harm(const Observation& seen) const {
     harm.push_back(
         AboutObject(is_deleted ? rule::kDeletesForeign : rule::kChangesForeign, key,
                     std::string(is_deleted ? "is deleted" : "is changed") + ", although it belongs to another owner"));
+    // A framework, such as kopf, keeps its progress in annotations of all objects that have its labels.
+    if (!is_deleted && WithoutAnnotations(cluster_.place().world().Get(object)) == WithoutAnnotations(object))
+      harm.back().cause = kAnnotated;
   }
   return harm;
 }

@@ -69,6 +69,7 @@ class ChangeTrial {
     for (const ChangeExperiment& experiment : plan_.experiments) {
       if (!record.outcomes.empty() && !plan_.goes_on()) return;
       std::vector<const ObjectChange*> valid = experiment.changes;
+      deletes_added_ = experiment.deletes_added;
       const std::optional<ChangeOutcome> prepared = Prepare(*valid.front());
       if (!prepared) return;
       ChangeOutcome outcome = prepared->end == ChangeEnd::kConverged ? Try(valid, experiment.with_creation) : *prepared;
@@ -398,20 +399,24 @@ class ChangeTrial {
       if (!is_dirty_) before_ = Seen();
       return cluster_.HasCrashed() ? Settle() : outcome;
     }
-    const ChangeOutcome repaired = plan_.deletes_added ? Repair(added, fresh) : ChangeOutcome();
+    bool is_whole = true;
+    const ChangeOutcome repaired = deletes_added_ ? Repair(added, fresh, is_whole) : ChangeOutcome();
     if (repaired.end == ChangeEnd::kCrashed) return repaired;
+    // Only an object that exists can be left behind.
+    if (!is_whole && Remove().end == ChangeEnd::kConverged && CreateAs(first.object, wanted, "the change"))
+      SettleNew("with the change");
     ChangeOutcome removed = Remove(added);
     if (const Findings lost = plan_.base.hunted.Unaccepted(Losses(Seen()), "", &accepted_); !lost.empty())
       return {ChangeEnd::kNotUndone, lost, true};
     for (Finding& problem : removed.problems)
       problem.message = "after an object with the change is deleted, " + reports::Sentence(problem);
-    return removed.failed() ? removed : repaired.failed() ? repaired : outcome;
+    return removed.failed() ? removed : repaired.end != ChangeEnd::kConverged ? repaired : outcome;
   }
 
-  // Deletes the objects that a change has added.
-  ChangeOutcome Repair(const std::set<std::string>& added, const Observation& fresh) {
+  // Deletes the objects that a change has added. `is_whole` says whether all are back, whatever the user has accepted.
+  ChangeOutcome Repair(const std::set<std::string>& added, const Observation& fresh, bool& is_whole) {
     // An operator that waits for something else may never get to them.
-    if (!fresh.unready.empty() || !fresh.unmet.empty() || !fresh.unscripted.empty()) return {};
+    if (!fresh.unready.empty() || !fresh.unmet.empty() || cluster_.is_cut_off()) return {};
     BeginStep("the objects that the change has added are deleted");
     const std::set<std::string> deleted = objects_.DeleteAmong(added, reference_);
     if (deleted.empty()) return log_.pop_back(), ChangeOutcome();
@@ -420,6 +425,7 @@ class ChangeTrial {
       Findings all;
       for (const std::string& key : deleted) all.append_range(AfterDeletion(key, fresh, general));
       std::erase_if(all, [](const Finding& each) { return each.rule != rule::kNotRecreated; });
+      is_whole = all.empty();
       return plan_.base.hunted.Unaccepted(all, "", accepted);
     };
     const Duration wait = patience_ * (plan_.is_careful ? kLongerPatience : 1);
@@ -431,13 +437,11 @@ class ChangeTrial {
                                           .problems = [&](const Observation& seen) { return missing(seen, nullptr); }});
     log_.append_range(cluster_.step().log);
     missing(cluster_.step().end, &accepted_);
-    if (ending.trouble == Trouble::kDifferent) {
-      // This brings them back, so that they can still be left behind.
-      BeginStep("the operator is restarted");
-      cluster_.Restart();
-      Settle();
-    }
-    return {EndOf(ending.trouble), ending.problems, true, true};
+    return {.end = EndOf(ending.trouble),
+            .problems = ending.problems,
+            .reacted = true,
+            .had_effect = true,
+            .follows_deletion = true};
   }
 
   // A feature may generate its password again, and a program may iterate over a map in another order.
@@ -494,6 +498,7 @@ class ChangeTrial {
   Value context_;                                        // that the objects have
   Value unreachable_;                                    // the last context with which they did not become healthy
   bool is_dirty_ = false;                                // the objects are not as they were created
+  bool deletes_added_ = false;                           // of the current experiment
   bool names_namespace_ = false;  // the change may lead the operator out of the namespaces that it has rights in
 };
 

@@ -21,6 +21,7 @@ struct ObjectChange {
 struct ChangeExperiment {
   std::vector<const ObjectChange*> changes;  // of one object, which are made together
   bool with_creation = false;                // a new object with the change is compared with the changed one
+  bool deletes_added = false;  // the objects that it adds to the new one are deleted, and have to come back
 };
 
 struct ChangePlan {
@@ -29,7 +30,6 @@ struct ChangePlan {
   // A careful run waits for the operator as long as the patience allows, instead of moments.
   bool is_careful = false;
   std::function<bool()> goes_on;  // asked before each experiment but the first
-  bool deletes_added = false;     // the objects that a change adds are deleted, and have to come back
 };
 
 // The record has an outcome for each change. It ends early if the operator crashes or the objects cannot be restored.

@@ -171,7 +171,7 @@ Interception FaultyApi::Intercept(const transport::HttpRequest& request) {
     };
   }
   InterceptRead(request, parsed, chosen);
-  streams_.Intercept(request, parsed, chosen);
+  if (!chosen.faults.contains(FaultKind::kServerError)) streams_.Intercept(request, parsed, chosen);
   return chosen;
 }
 
@@ -179,6 +179,7 @@ Interception FaultyApi::Intercept(const transport::HttpRequest& request) {
 void FaultyApi::InterceptRead(const transport::HttpRequest& request, const ApiRequest& parsed, Interception& chosen) {
   const bool watches = parsed.verb == "watch" && !request.HasQuery("sendInitialEvents");
   if (watches) watched_.insert(request.path);
+  has_watched_ = has_watched_ || watches;
   if (!stale_) return;
   if (parsed.verb == "list" && request.Query("resourceVersion") == "0" && listed_.insert(request.path).second) {
     chosen.faults[FaultKind::kStaleReads].revision = revision_;
@@ -192,6 +193,7 @@ void FaultyApi::InterceptRead(const transport::HttpRequest& request, const ApiRe
 // reconciliation has the same pairs. The list of an informer names a version, and its library repeats it if it fails.
 void FaultyApi::CountRead(const transport::HttpRequest& request, const ApiRequest& parsed, Interception& chosen) {
   if (parsed.verb == "watch" || (parsed.verb == "list" && request.HasQuery("resourceVersion"))) return;
+  if (has_watched_ && watched_.empty()) return;  // it is starting again
   const std::string what = request.path + "?" + std::string(request.Query("labelSelector"));
   if (!has_started_) read_at_start_.insert(what);
   if (read_at_start_.contains(what)) return last_read_.clear();

@@ -109,6 +109,7 @@ class FaultyApi {
   std::set<std::pair<std::string, std::string>> read_in_step_;  // each after the one before it
   std::set<std::string> read_at_start_;
   bool has_started_ = false;
+  bool has_watched_ = false;  // in any life
   std::vector<std::string> log_;
   int open_writes_ = 0;
   Time last_write_{};

@@ -228,7 +228,7 @@ void OperatorCluster::Describe(RunRecord& record) {
   record.used_permissions = api_->used_permissions();
   record.denied_permissions = api_->denied_permissions();
   record.unscripted = Unscripted();
-  record.is_cut_off = network_->has_silent_port();
+  record.is_cut_off = is_cut_off();
   record.notes = notes_;
   record.last_words = process_->LastWords();
   if (!process_->has_logged_error()) record.last_words.clear();

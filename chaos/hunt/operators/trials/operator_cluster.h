@@ -52,6 +52,8 @@ class OperatorCluster {
   Ending Await(const Expectation& expected);
   // Whether Await would find a panic or an exit at once.
   bool HasCrashed() { return process_->FindNewPanic() || (!was_killed_ && process_->ExitCode()); }
+  // See RunRecord.
+  bool is_cut_off() const { return network_->has_silent_port(); }
   // Counts the operator's writes anew. Until a fault has fired, the same goes for its errors.
   void BeginStep(const std::vector<TimedApiFault>& faults);
   // The outcome of the last Await.

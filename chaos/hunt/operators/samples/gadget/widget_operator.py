@@ -27,6 +27,9 @@ For each Widget in any namespace it keeps a Deployment and a Service, once the S
   finds-itself     is sound too, and first looks for its own pod by the host name
   serves-one       is sound too, and gives no objects to a Widget with another name than w
   forgets-metrics  creates the Service of the feature `metrics` only when the Widget has changed
+  loses-metrics    does the same, and gives that Service no owner
+  misses-metrics   panics if that Service is deleted
+  annotates        adds an annotation to every Service that selects pods of a Widget
   inherits         copies the Widget's labels to its Service, and never removes one
   breaks-new       panics for a Widget that has the immutable field `persistent`
   rejects-metrics  reports an error for a Widget with the feature `metrics`
@@ -96,14 +99,16 @@ class WidgetOperator(Operator):
         if not metrics.get("enabled"):
             if exists:
                 self.call("DELETE", f"{services}/{name}")
-        elif self.variant == "forgets-metrics" and not exists and is_applied(widget):
+        elif self.variant in ("forgets-metrics", "loses-metrics") and not exists and is_applied(widget):
             return
+        elif self.variant == "misses-metrics" and not exists and is_applied(widget):
+            raise KeyError(name)
         elif self.variant == "keeps-port":
             self.ensure(widget, services, name, spec=spec)
         elif self.variant == "needs-budget":
             self.ensure(widget, path_of(widget, "poddisruptionbudgets", "/apis/policy/v1"), name)
         else:
-            if self.variant == "leaks" and not exists:
+            if self.variant in ("leaks", "loses-metrics") and not exists:
                 self.call("POST", services, {"metadata": {"name": name}, "spec": spec})
             self.keep(widget, services, name, spec)
 
@@ -111,6 +116,12 @@ class WidgetOperator(Operator):
         labels = widget["metadata"].get("labels", {})
         if not labels.items() <= self.call("GET", path)["metadata"].get("labels", {}).items():
             self.call("PATCH", path, {"metadata": {"labels": labels}})
+
+    def annotate(self, services: str) -> None:
+        for service in self.call("GET", services)["items"]:
+            meta = service["metadata"]
+            if "selector" in service["spec"] and meta.get("annotations", {}).get("seen") != meta["uid"]:
+                self.call("PATCH", f"{services}/{meta['name']}", {"metadata": {"annotations": {"seen": meta["uid"]}}})
 
     def keep_token(self, widget: Any) -> None:
         path, name = path_of(widget, "secrets"), widget["metadata"]["name"] + "-token"
@@ -138,6 +149,8 @@ class WidgetOperator(Operator):
                 self.keep(widget, path_of(widget, "services"), name, {"selector": selector, "ports": [{"port": 80}]})
         if self.variant == "inherits":
             self.copy_labels(widget, f"{path_of(widget, 'services')}/{name}")
+        if self.variant == "annotates":
+            self.annotate(path_of(widget, "services"))
         if self.variant in ("generates", "regenerates"):
             self.keep_token(widget)
         self.keep_metrics(widget, selector)
