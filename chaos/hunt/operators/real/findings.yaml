@@ -1,10 +1,16 @@
 # For each operator, the sample that its hunt uses, and the findings of docs/track-record-operators.md. `shows` and
-# `accepted` are patterns as for --accept, and `flags` reproduce the finding.
+# `accepted` are patterns as for --accept, and `flags` reproduce the finding. `trials` are patterns for the scenarios
+# and plans of further known findings, whose symptoms are too common to accept everywhere.
 kuberay:
   sample: ray-cluster.sample.yaml
   # The other symptoms of pods-of-a-suspended-cluster.
   accepted: ["pods default/raycluster-kuberay-* exists, but should not", "rayclusters *: status.*, not nothing",
              "rayclusters *: status.conditions[HeadPodReady].", 'status.state is "ready", not "suspended"']
+  trials:
+  - "*:spec.suspend stale-reads@*"
+  # It creates pods for the predecessor of a cluster. Kubernetes deletes them, and the operator then expects them until
+  # its next resync, after five minutes.
+  - "* stale-reads@3.*"
   findings:
   - id: pods-of-a-suspended-cluster
     shows: status.availableWorkerReplicas is 1, not nothing

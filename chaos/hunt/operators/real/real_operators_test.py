@@ -12,6 +12,7 @@ import os
 import subprocess
 import sys
 import tempfile
+from fnmatch import fnmatch
 from pathlib import Path
 
 import yaml
@@ -58,7 +59,12 @@ def check(program, operator, known, finding, duration):
         accepted.write_text("\n".join(patterns + known.get("accepted", [])), encoding="utf-8")
         flags = [f"--scenario={known['sample']}", f"--duration={duration}", f"--accept={accepted}"]
         code, said = hunt(program, operator, flags, out)
-        assert code == 0 and ": healthy, with " in said, f"the hunt exits with {code}"
+        assert code in (0, 1) and ": healthy, with " in said, f"the hunt exits with {code}"
+        found = json.loads(Path(out, "search.json").read_text(encoding="utf-8"))["findings"]
+        failures = [each["id"] for each in found if each["problems"][0]["severity"] == "failure"]
+        assert bool(failures) == bool(code), f"the hunt exits with {code}"
+        unknown = [name for name in failures if not any(fnmatch(name, each) for each in known.get("trials", []))]
+        assert not unknown, f"it finds more in {unknown}"
 
 
 def hunt_once(program, operator, flags, out):
