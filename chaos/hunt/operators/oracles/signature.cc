@@ -90,6 +90,11 @@ int GravityOf(const Finding& problem) {
       {rule::kNeedlesslyReplaced, rule::kReplacedTooOften, rule::kTemplateChanged, rule::kNotReady,
        rule::kDoesNotRecover, rule::kMissing, rule::kResurrected, rule::kNeverDeleted, rule::kLacksPermission}};
   const auto found = std::ranges::find_if(kRules, [&](const auto& rules) { return rules.contains(problem.rule); });
+  const std::string_view resource = ResourceOfKey(problem.object);
+  const bool is_workload = resource == "statefulsets" || resource == "deployments" || resource == "daemonsets";
+  // Pods that keep running matter more than the configuration that stays with them.
+  if (is_workload && (problem.rule == rule::kStillExists || problem.rule == rule::kLeftBehind))
+    return static_cast<int>(kRules.size()) - 1;
   const bool is_slight = problem.field.starts_with("status.") || problem.field.starts_with("metadata.");
   return static_cast<int>(found - kRules.begin()) + (found == kRules.end() && is_slight ? 1 : 0);
 }

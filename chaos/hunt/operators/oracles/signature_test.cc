@@ -29,5 +29,10 @@ TEST(Severity, AMissingConditionIsMinorUnlessUsersWaitForIt) {
   EXPECT_FALSE(IsMinorForShop(OfCondition("Ready", "status", "")));
 }
 
+TEST(Severity, AWorkloadThatStaysComesBeforeItsConfigMap) {
+  EXPECT_LT(GravityOf({.rule = rule::kStillExists, .object = "statefulsets a/flow"}),
+            GravityOf({.rule = rule::kStillExists, .object = "configmaps a/flow"}));
+}
+
 }  // namespace
 }  // namespace kp::chaos::operators

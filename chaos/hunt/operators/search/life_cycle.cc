@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "chaos/hunt/operators/oracles/readiness.h"
+
 namespace kp::chaos::operators {
 namespace {
 
@@ -15,7 +17,8 @@ std::string ObstacleOfCreation(const Baseline& baseline) {
   if (!baseline.reference) return baseline.obstacle;
   if (baseline.reference->run().is_cut_off) return "the operator is cut off from its pods; see --stand-in";
   for (const auto& [key, why] : baseline.reference->run().steps[1].end.unready) {
-    if (ResourceOfKey(key) == "pods") return key + " " + why;
+    // A claim may wait for its first consumer.
+    if (ResourceOfKey(key) != kClaims && why != kOutdated) return key + " " + why;
   }
   return "";
 }
