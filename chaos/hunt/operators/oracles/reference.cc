@@ -185,6 +185,14 @@ Findings Reference::WrongStateAfterMissing(size_t step, const Observation& gener
   return differences;
 }
 
+Findings Reference::WrongOutcome(size_t step, const Observation& general) const {
+  Findings differences = WrongState(step, general);
+  std::erase_if(differences, [&](const Finding& each) {
+    return each.rule == rule::kDiffers && !general.given.contains(each.object);
+  });
+  return differences;
+}
+
 Findings RegeneratedSecrets(const Observation& at_start, const Observation& before, const Observation& now,
                             const Mask& mask) {
   Findings findings;

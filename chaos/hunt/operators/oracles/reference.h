@@ -30,6 +30,9 @@ class Reference {
   Findings WrongState(size_t step, const Observation& general) const;
   // The same for an operator that has missed a change and its reversal. It need not have the traces of those.
   Findings WrongStateAfterMissing(size_t step, const Observation& general) const;
+  // The same for a sample whose Jobs end. An operator that a fault has delayed never sees them running, so the fields
+  // of its objects may lack the traces of that.
+  Findings WrongOutcome(size_t step, const Observation& general) const;
   // The objects that were deleted more often than in any run without faults. An operator that has read an old
   // specification rightly follows it, so `is_stale` limits this to the objects that hold data.
   Findings NeedlessDeletions(size_t step, const Observation& general, bool is_stale) const;

@@ -155,5 +155,19 @@ TEST(Unaccepted, AreTheProblemsThatNoEntryMatches) {
   EXPECT_EQ(LeftBy("- {finding: panics, check: step 2, reason: a}").size(), 3U);
 }
 
+TEST(Reference, TheOutcomeOfAJobIsItsStatusAndTheObjectsThatExist) {
+  const auto with = [](const std::string& text) {
+    return Observation{
+        .state = {{"configmaps a/hosts", {{{"data.hosts", text}}}}, {"runs a/pi", {{{"status.phase", text}}}}},
+        .given = {"runs a/pi"}};
+  };
+  const Reference reference({{.steps = {{.end = with("1")}}}});
+  Observation late = with("2");
+  ASSERT_EQ(reference.WrongOutcome(0, late).size(), 1);
+  EXPECT_EQ(reference.WrongOutcome(0, late)[0].object, "runs a/pi");
+  late.state.erase("configmaps a/hosts");
+  EXPECT_EQ(reference.WrongOutcome(0, late).at(0).rule, rule::kMissing);
+}
+
 }  // namespace
 }  // namespace kp::chaos::operators

@@ -384,6 +384,7 @@ class Trial {
   Findings WrongState(int step, const Observation& general) const {
     const auto index = static_cast<size_t>(step);
     if (IsRecovering()) return Unrecovered(step, general);
+    if (plan_.scenario.name.ends_with(kCompletion)) return plan_.reference->WrongOutcome(index, general);
     return MissesReversal(step) ? plan_.reference->WrongStateAfterMissing(index, general)
                                 : plan_.reference->WrongState(index, general);
   }
