@@ -53,8 +53,8 @@ agent-sandbox:
             '--change=SandboxTemplate secure-template spec.networkPolicy.ingress[0].from[0]: {}']
 dask:
   sample: simplecluster.yaml
-  # The operator has no handler for a change of the scheduler.
-  accepted: ["deployments *-scheduler: spec.template.* stays", "deployments *-worker-* is missing"]
+  # The operator has no handler for a change of the scheduler, or for the deletion of its objects.
+  accepted: ["deployments *-scheduler: spec.template.* stays", "deployments *-worker-* is missing", "is not created again"]
   findings:
   - id: workers-are-never-created
     shows: daskworkergroups * is missing
