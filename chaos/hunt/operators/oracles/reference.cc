@@ -188,7 +188,8 @@ Findings Reference::WrongStateAfterMissing(size_t step, const Observation& gener
 Findings Reference::WrongOutcome(size_t step, const Observation& general) const {
   Findings differences = WrongState(step, general);
   std::erase_if(differences, [&](const Finding& each) {
-    return each.rule == rule::kDiffers && !general.given.contains(each.object);
+    const bool is_wording = each.field.ends_with("].message") || each.field.ends_with("].reason");
+    return each.rule == rule::kDiffers && (is_wording || !general.given.contains(each.object));
   });
   return differences;
 }

@@ -158,7 +158,8 @@ TEST(Unaccepted, AreTheProblemsThatNoEntryMatches) {
 TEST(Reference, TheOutcomeOfAJobIsItsStatusAndTheObjectsThatExist) {
   const auto with = [](const std::string& text) {
     return Observation{
-        .state = {{"configmaps a/hosts", {{{"data.hosts", text}}}}, {"runs a/pi", {{{"status.phase", text}}}}},
+        .state = {{"configmaps a/hosts", {{{"data.hosts", text}}}},
+                  {"runs a/pi", {{{"status.phase", text}, {"status.conditions[Running].message", text}}}}},
         .given = {"runs a/pi"}};
   };
   const Reference reference({{.steps = {{.end = with("1")}}}});
