@@ -37,7 +37,8 @@
           status: 200
           cites: &one "2d191d2fdf 8c3e179133 2aeaa5997b"
         - {get: StatefulSet/a, wait: true, has: {status: {replicas: 3, readyReplicas: 2}}}
-        - {get: PodDisruptionBudget/a, wait: true, has: {status: {currentHealthy: 2, disruptedPods: null}}}
+        # disruptedPods has names, so it keeps a-0 for two minutes if the controller first sees that pod's successor.
+        - {get: PodDisruptionBudget/a, wait: true, has: {status.currentHealthy: 2}}
         - {create: Pod/a-1/eviction, from: &second {apiVersion: policy/v1, kind: Eviction, metadata: {name: a-1}}, status: 429, cites: *one}
         - {delete: PodDisruptionBudget/a}
         - {delete: StatefulSet/a}
