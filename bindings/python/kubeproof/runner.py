@@ -161,8 +161,11 @@ class Runner:
             if self._simulated:
                 cluster.eventually(lambda: len(self._finished) == self._clients, within=_PATIENCE,
                                    what="the end of all operations")
-            self._end(clients, _PATIENCE)
+            else:
+                self._join(clients)
+            self._raise_error()
             self._recorder.give_up(f"no response within {_PATIENCE:g} s after the end of the run")
+            self._end(clients, _PATIENCE_AFTER_ERROR)
             self._raise_error()
         except BaseException:
             self._end(clients + breakers, _PATIENCE_AFTER_ERROR)
@@ -186,6 +189,13 @@ class Runner:
         else:
             self._over.wait(min(end - self._cluster.now, threading.TIMEOUT_MAX))
             self._raise_error()
+
+    def _join(self, clients: Sequence[Worker]) -> None:
+        """Lets the operations in progress finish. `_end` would unwind those that wait in a call of the cluster."""
+        deadline = self._cluster.now + _PATIENCE
+        for client in clients:
+            while not client.join(0.05) and not self._errors and self._cluster.now < deadline:
+                pass
 
     def _end(self, tasks: Sequence[Any], patience: float) -> None:
         for task in tasks:
