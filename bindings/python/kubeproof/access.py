@@ -9,10 +9,10 @@ import re
 from contextlib import contextmanager, suppress
 from typing import Any, Callable, Iterator, NamedTuple, Sequence
 
-from .errors import ApiError, Error, NoVerdict, Unreachable
+from .errors import ApiError, Error, Forbidden, NoVerdict, Unreachable
 from .resources import Resources
 
-_Request = Callable[[str, str, Any], Any]
+Request = Callable[[str, str, Any], Any]
 
 _REFUSALS = (401, 403)
 _REVIEWS = "/apis/authorization.k8s.io/v1"
@@ -20,8 +20,8 @@ _VERBS = ("get", "list", "watch", "create", "update", "patch", "delete", "delete
           "escalate", "approve", "sign", "attest", "use", "proxy", "*")
 _METHODS = ("get", "head", "post", "put", "patch", "delete", "*")
 # Only the authorizers know these, so discovery does not list them.
-_UNSERVED = {"*": "*", "users": "", "groups": "", "uids": "authentication.k8s.io",
-             "userextras": "authentication.k8s.io", "signers": "certificates.k8s.io"}
+UNSERVED = {"*": "*", "users": "", "groups": "", "uids": "authentication.k8s.io",
+            "userextras": "authentication.k8s.io", "signers": "certificates.k8s.io"}
 _UNSERVED_PARTS = ("*", "finalizers")
 _KUBELET_PARTS = ("stats", "metrics", "log", "spec", "checkpoint", "pods", "healthz", "configz")
 _REFUSED_USER = re.compile(r'User "(.*?)" cannot (\S+)')  # text of: the API server
@@ -46,6 +46,12 @@ class Identity(NamedTuple):
         return error
 
 
+def denied_verb(error: Error) -> str:
+    """Returns the verb that an authorizer has denied, or "" for any other error, such as a refusal by admission."""
+    refused = _REFUSED_USER.search(error.message) if isinstance(error, Forbidden) else None
+    return refused[2] if refused else ""
+
+
 @contextmanager
 def preparing(what: str) -> Iterator[None]:
     """Keeps the refusal of a preparatory request from passing for the answer to the test's own."""
@@ -66,9 +72,9 @@ def attributes_of(resources: Resources, verb: str, resource: str, name: str, nam
         return {"nonResourceAttributes": {"verb": verb, "path": resource}}
     whole, _, part = resource.partition("/")
     attributes = {"verb": verb, "name": name, "subresource": part, "namespace": "" if namespace == "*" else namespace}
-    if whole in _UNSERVED:
+    if whole in UNSERVED:
         place = attributes["namespace"] if whole == "*" else ""
-        return {"resourceAttributes": {**attributes, "group": _UNSERVED[whole], "resource": whole, "namespace": place}}
+        return {"resourceAttributes": {**attributes, "group": UNSERVED[whole], "resource": whole, "namespace": place}}
     try:
         found = resources.named(whole)
     except (ApiError, NoVerdict, Unreachable):
@@ -83,14 +89,14 @@ def attributes_of(resources: Resources, verb: str, resource: str, name: str, nam
     return {"resourceAttributes": {**attributes, "group": found.group, "resource": found.plural}}
 
 
-def is_allowed(identity: Identity, attributes: dict[str, Any], as_user: _Request, as_owner: _Request) -> bool:
+def is_allowed(identity: Identity, attributes: dict[str, Any], as_user: Request, as_owner: Request) -> bool:
     """Asks as the user. If that user may not ask, the user of the cluster asks about it."""
-    subject = _subject_of(identity)
+    subject = subject_of(identity)
     with preparing("the access review"):
         with suppress(*((ApiError, NoVerdict) if subject else ())):
             if not identity.anonymous:
-                return _decision(as_user, "SelfSubjectAccessReview", attributes)
-        return _decision(as_owner, "SubjectAccessReview", {**attributes, **subject})
+                return decision(as_user, "SelfSubjectAccessReview", attributes)
+        return decision(as_owner, "SubjectAccessReview", {**attributes, **subject})
 
 
 def groups_of(user: str, groups: Sequence[str]) -> list[str]:
@@ -100,7 +106,7 @@ def groups_of(user: str, groups: Sequence[str]) -> list[str]:
     return list(dict.fromkeys([*groups, *implied]))
 
 
-def _subject_of(identity: Identity) -> dict[str, Any]:
+def subject_of(identity: Identity) -> dict[str, Any]:
     """Adds the group that the server would. The user of a token is unknown."""
     if identity.anonymous or identity.user == "system:anonymous":
         return {"user": "system:anonymous", "groups": [*identity.groups, "system:unauthenticated"]}
@@ -110,7 +116,8 @@ def _subject_of(identity: Identity) -> dict[str, Any]:
     return {"user": identity.user, "groups": groups} if identity.user else {}
 
 
-def _decision(request: _Request, kind: str, spec: dict[str, Any]) -> bool:
+def decision(request: Request, kind: str, spec: dict[str, Any]) -> bool:
+    """Sends an access review of this kind, and returns whether the request is allowed."""
     review = {"apiVersion": "authorization.k8s.io/v1", "kind": kind, "spec": spec}
     status = request("POST", f"{_REVIEWS}/{kind.lower()}s", review)["status"]
     problem = status.get("evaluationError", "")

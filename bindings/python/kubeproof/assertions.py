@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import ast
+import functools
 import linecache
+import os
 import sys
 import threading
 import traceback
@@ -61,24 +63,55 @@ def _asserts_latest_result(error: BaseException) -> bool:
             and isinstance(asserts[0].test, (ast.Name, ast.Attribute, ast.Subscript, ast.Call)))
 
 
-def expects_any_error() -> bool:
-    """Returns whether the caller is inside of a `with pytest.raises(...)` that never looks at the exception."""
+def is_own_frame(frame: FrameType) -> bool:
+    """Returns whether a frame runs code of this package."""
+    return frame.f_globals.get("__package__") == __package__
+
+
+def place_of_caller() -> str:
+    """Returns the innermost line of the test's code, such as "test_web.py:12"."""
+    for frame, line in traceback.walk_stack(sys._getframe(1)):
+        if not is_own_frame(frame) and frame.f_globals["__name__"].partition(".")[0] not in sys.stdlib_module_names:
+            return f"{os.path.basename(frame.f_code.co_filename)}:{line}"
+    return "an unknown place"
+
+
+def assertion_around(frame: FrameType) -> Optional[ast.Assert]:
+    """Returns the `assert` statement that a frame, or one of its callers, is evaluating."""
+    return next((node for caller, _ in traceback.walk_stack(frame) if not is_own_frame(caller)
+                 for node in _statements_around(caller, caller.f_lineno) if isinstance(node, ast.Assert)), None)
+
+
+def expects_any_error(*classes: str) -> bool:
+    """Returns whether the caller is inside of a `with pytest.raises(...)` that never looks at the exception.
+
+    With `classes`, it must also expect a class with one of these names.
+    """
     frame: Optional[FrameType] = sys._getframe(1)
     while frame is not None:
         statements = _statements_around(frame, frame.f_lineno) if "raises" in frame.f_code.co_names else ()
-        if any(_is_bare_raises(item) for node in statements if isinstance(node, ast.With) for item in node.items):
+        if any(_is_bare_raises(item, classes) for node in statements if isinstance(node, ast.With)
+               for item in node.items):
             return True
         frame = frame.f_back
     return False
 
 
-def _is_bare_raises(item: ast.withitem) -> bool:
+def _is_bare_raises(item: ast.withitem, classes: Sequence[str]) -> bool:
     call = item.context_expr
     return (isinstance(call, ast.Call) and ast.unparse(call.func).rpartition(".")[2] == "raises" and not call.keywords
-            and item.optional_vars is None)
+            and item.optional_vars is None
+            and (not classes or any(ast.unparse(each).rpartition(".")[2] in classes for each in call.args)))
 
 
 def _statements_around(frame: FrameType, line: int) -> Iterator[ast.stmt]:
-    source = ast.parse("".join(linecache.getlines(frame.f_code.co_filename)))
-    return (node for node in ast.walk(source)
-            if isinstance(node, ast.stmt) and node.lineno <= line <= (node.end_lineno or 0))
+    statements = _statements_in("".join(linecache.getlines(frame.f_code.co_filename)))
+    return (node for node in statements if node.lineno <= line <= (node.end_lineno or 0))
+
+
+@functools.lru_cache(maxsize=64)
+def _statements_in(source: str) -> list[ast.stmt]:
+    try:
+        return [node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.stmt)]
+    except SyntaxError:  # a template or a notebook's cell
+        return []

@@ -65,8 +65,8 @@ class ClientPod(Deployed):
     def forward(self, host: str, port: int) -> PortForward:
         """Returns a local port whose connections this pod carries to a name or an address in the cluster.
 
-        The name is resolved for each connection. A connection that the pod cannot open within five seconds is accepted
-        and then closed. The local port stays open until the cluster closes.
+        The name is resolved for each connection. If the pod cannot open one within five seconds, `connect` of the
+        module `socket` fails; other clients are accepted and then closed. The port stays open until the cluster closes.
 
         >>> db = cluster.client_pod().forward("db", 5432)
         >>> psycopg2.connect(host=db.host, port=db.port)
@@ -83,25 +83,28 @@ class ClientPod(Deployed):
                 self._ports[host, port] = opened
             return self._forwards[host, port]._shared()
 
-    def _reaches(self, host: str, port: int) -> bool:
-        return self._ask(f"probe {_checked(host)} {port}") == "open"
+    def _reaches(self, host: str, port: int, timeout: float | None = None) -> bool:
+        """Raises `TimeoutError` if the connection is still pending after the timeout of a caller's socket."""
+        return self._ask(f"probe {_checked(host)} {port}", timeout) == "open"
 
-    def _ask(self, request: str) -> str:
+    def _ask(self, request: str, timeout: float | None = None) -> str:
         uid = self._uid
         try:
-            return self._ask_once(request)
+            return self._ask_once(request, timeout)
         except Unreachable:
             self._restore()
             if self._uid == uid:
                 raise
-        return self._ask_once(request)
+        return self._ask_once(request, timeout)
 
-    def _ask_once(self, request: str) -> str:
+    def _ask_once(self, request: str, timeout: float | None = None) -> str:
         try:
             with closing(Conversation(self._control)) as conversation:
                 conversation.say(request)
-                return conversation.hear(_ANSWER_TIME)
+                return conversation.hear(timeout or _ANSWER_TIME)
         except OSError as error:
+            if timeout and isinstance(error, TimeoutError):
+                raise
             raise Unreachable(f"the pod {self.name} does not answer: {error}") from None
 
     def _create(self) -> str:

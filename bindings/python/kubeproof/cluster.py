@@ -14,6 +14,7 @@ from .access import groups_of
 from .base_workload import BaseWorkload
 from .claim import Claim
 from .core import Core
+from .default_config import DefaultConfig, kubeconfig_paths
 from .errors import TimedOut
 from .evidence import need_effect
 from .history import History
@@ -22,6 +23,7 @@ from .interruption import save_interrupted
 from .kube import Kube
 from .mistakes import refuse_uncalled
 from .named_faults import flattened
+from .pending import defer, defer_error, take_checks
 from .remote_faults import RemoteFaults
 from .run import Run, about
 from .runner import Runner
@@ -44,8 +46,9 @@ class Cluster(Injecting):
     """
 
     def __init__(self, cluster: _kubeproof.Cluster, *, kubeconfig: Optional[Path] = None, endpoints: Sequence[str] = (),
-                 seed: int = 1, image: str = "", on_close: Callable[[], None] = lambda: None):
+                 seed: int = 1, image: str = "", on_close: Callable[[], None] = lambda: None, context: str = ""):
         Core.__init__(self, cluster, kubeconfig, endpoints, seed, image)
+        self._context = context
         self._on_close = on_close
         self._store: Optional[Store] = None
         self._last_run: Optional[Run] = None
@@ -89,6 +92,15 @@ class Cluster(Injecting):
 
     def as_user(self, name: str = "", *, groups: Sequence[str] = (), token: str = "") -> Kube:
         """Returns a client of the API for another user. Without a name or a token, the client is anonymous.
+
+        A denial, by `Forbidden` or by `can`, counts if the same request succeeds at another time of the test. Otherwise
+        the test has no verdict, unless all of this holds:
+
+        - The namespace, the ServiceAccount and the named object exist.
+        - Each of the groups, or without groups the user, has a permission: a binding grants one that an access review
+          confirms, or a request of the test has shown one. For a user without permissions of its own, pass
+          `groups=["system:authenticated"]`.
+        - The call names its namespace, or no binding allows the request in another one.
 
         A remote cluster impersonates the user. If the server refuses or ignores that, a refused call raises
         `NoVerdict` instead of `Forbidden`, because the refusal says nothing about this user.
@@ -137,6 +149,7 @@ class Cluster(Injecting):
         Backends: sim, process, remote
         """
         seed = self._seed if seed is None else seed
+        self._is_in_run = True
         try:
             if isinstance(workload, str):
                 if timeout is not None or patience is not None:
@@ -152,7 +165,18 @@ class Cluster(Injecting):
             if self._saves_interrupted_runs and hasattr(interrupt, "kubeproof_run"):
                 save_interrupted(interrupt.kubeproof_run)
             raise
-        return self._last_run
+        finally:
+            self._is_in_run = False
+        run = self._last_run
+
+        def check() -> None:
+            __tracebackhide__ = True
+            latest, self._last_run = self._last_run, run  # the report of a failed test has its last run
+            run._check_at_end_of_test()
+            self._last_run = latest
+
+        defer(run, check)
+        return run
 
     def _run_named(self, workload: str, nemesis: object, clients: int, seconds: float, rate: float, seed: int) -> Run:
         if not isinstance(nemesis, str):
@@ -182,23 +206,33 @@ class Cluster(Injecting):
 
         Backends: sim, process, remote
         """
+        if error := self._close(take_checks(self)):
+            defer_error(error)
+
+    def _close(self, check: Callable[[], Optional[Exception]]) -> Optional[Exception]:
+        """Returns the error of the pending checks, which need the cluster."""
+        error = None
         if self._open is not None:
             try:
                 with self._cleanups:
                     for program in self._programs:
                         self._cleanups.callback(program._close)
+                    error = check()
                     if self._faults is not None and self.backend != "sim":
                         self._faults._stop_all()
             finally:
                 self._client = self._store = self._faults = self._open = None  # type: ignore[assignment]
                 self._programs = []
                 self._on_close()
+        return error
 
     def __enter__(self) -> Cluster:
         return self
 
-    def __exit__(self, *_: Any) -> None:
-        self.close()
+    def __exit__(self, failure: Any, *_: Any) -> None:
+        checks = take_checks(self)
+        if error := self._close(checks if failure is None else lambda: None):
+            raise error
 
     def __repr__(self) -> str:
         return f"<Cluster: {self.server}>" if self._open else "<Cluster: closed>"
@@ -234,6 +268,8 @@ def connect(kubeconfig: Union[str, Path, None] = None, *, context: str = "", ima
             allow_disruptive: bool = False) -> Cluster:
     """Connects to a running cluster. The default kubeconfig is $KUBECONFIG, or else ~/.kube/config.
 
+    In a test that already has a cluster, the default is that cluster, unless you name a context.
+
     Args:
         context: the default is the current context of the kubeconfig.
         image: the name under which the nodes can pull `kubeproof/testpod`; see `kubeproof image push`.
@@ -245,8 +281,14 @@ def connect(kubeconfig: Union[str, Path, None] = None, *, context: str = "", ima
 
     Backends: remote
     """
-    named = str(kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config")
-    paths = [Path(each).expanduser() for each in ([named] if kubeconfig else named.split(os.pathsep)) if each]
+    default = DefaultConfig.current
+    if default and default.has_cluster and not (kubeconfig or context):
+        kubeconfig = default.file if os.environ.get("KUBECONFIG") == str(default.file) else None
+    return connect_by(kubeconfig_paths(kubeconfig), context, image, allow_disruptive)
+
+
+def connect_by(paths: list[Path], context: str, image: str, allow_disruptive: bool) -> Cluster:
+    """Connects with the merged content of these kubeconfigs."""
     # As kubectl: a list may name files that are not there.
     files = [(str(path), path.read_bytes()) for path in paths if len(paths) == 1 or path.exists()]
 
@@ -255,8 +297,7 @@ def connect(kubeconfig: Union[str, Path, None] = None, *, context: str = "", ima
                               stdout=subprocess.PIPE, check=True).stdout
 
     cluster = Cluster(_kubeproof.Cluster.connect(files, context, lambda name: Path(name).read_bytes(), login, []),
-                      kubeconfig=paths[0] if len(paths) == 1 else Path(named), image=image)
-    cluster._context = context
+                      kubeconfig=Path(os.pathsep.join(map(str, paths))), image=image, context=context)
     if allow_disruptive:
         if len(files) != 1:
             raise ValueError("allow_disruptive needs a single kubeconfig file")

@@ -17,6 +17,13 @@ from .evidence import Tally
 _MOST_OUTPUT = 4000  # characters in a message
 
 
+class Completed(subprocess.CompletedProcess[str]):
+    """The result of a command. It is true in a condition only if the exit code was 0."""
+
+    def __bool__(self) -> bool:
+        return self.returncode == 0
+
+
 class CommandFailed(Error):
     """A command exited with a code other than 0. Pass `check=False` to get its result instead.
 
@@ -84,5 +91,5 @@ def _timed_out(command: Sequence[str], within: float) -> TimedOut:
 
 
 def _result(command: Sequence[str], code: int, stdout: bytes, stderr: bytes) -> subprocess.CompletedProcess[str]:
-    return subprocess.CompletedProcess(list(command), code, stdout.decode("utf-8", "surrogateescape"),
-                                       stderr.decode("utf-8", "surrogateescape"))
+    return Completed(list(command), code, stdout.decode("utf-8", "surrogateescape"),
+                     stderr.decode("utf-8", "surrogateescape"))

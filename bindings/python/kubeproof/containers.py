@@ -10,7 +10,7 @@ from typing import Optional, Union
 from _kubeproof.streams import exec_in_pod
 
 from .access import preparing
-from .commands import CommandFailed
+from .commands import CommandFailed, Completed
 from .errors import ApiError, NotFound, TimedOut
 from .evidence import Tally
 from .objects import Object
@@ -113,6 +113,7 @@ class Containers(Waits):
 
         For a workload or a Service, it runs in the first ready pod. Each word of the command is one argument, and no
         shell is involved. Output that is not UTF-8 is kept: `stdout.encode(errors="surrogateescape")` has the bytes.
+        The result is true in a condition only if the exit code was 0, as are those of `kubectl` and `helm`.
 
         Raises:
             CommandFailed: the exit code was not 0, unless `check=False`.
@@ -137,7 +138,7 @@ class Containers(Waits):
         answer = pending.take()
         if "refusal" in answer:
             raise ApiError.of(answer["refusal"].get("code") or 500, answer["refusal"])
-        result = subprocess.CompletedProcess(words, answer["exitCode"], str(answer["output"]), str(answer["errors"]))
+        result = Completed(words, answer["exitCode"], str(answer["output"]), str(answer["errors"]))
         if check and result.returncode != 0:
             raise CommandFailed(result, f"pod/{pod.name}")
         return result

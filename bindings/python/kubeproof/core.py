@@ -47,6 +47,7 @@ class Core:
         self._containers = ""  # "real", "simulated", or "" if the host decides
         self._written_containers: set[str] = set()  # those that a simulated node would not really run
         self._last_run: object = None
+        self._is_in_run = False
         self._traffics: list[object] = []  # those that are running
         self._proxy_uses = 0  # of the API server's proxy, by which `http` and `traffic` reach pods
         self._deferred: deque[Callable[[], None]] = deque()

@@ -9,6 +9,7 @@ from typing import Any, Mapping, Optional, Sequence, Union
 
 from .application import Application, deploy
 from .client_pod import ClientPod
+from .connections import Connections
 from .errors import Error, Forbidden, Unsupported
 from .images import DATA_DIRECTORY, Image
 from .log_keeper import LogKeeper
@@ -35,6 +36,7 @@ class Deploying(Supervising):
         super().__init__(cluster)
         self._client_pods: dict[tuple[str, str], ClientPod] = {}
         self._client_pods_lock = threading.RLock()
+        self._reached: set[tuple[str, int]] = set()  # through the client pods
         self._log_keeper = LogKeeper(cluster)
         self._has_deployed = False
         self._programs: list[Program] = []
@@ -120,7 +122,11 @@ class Deploying(Supervising):
 
         From the first call until the cluster closes, this process reaches the cluster's pods and Services through the
         pod "client", by name or by address. So drivers that discover members work unchanged, also those that connect
-        in C.
+        in C. Before each connection, the pod opens and closes one of its own, so that `connect` fails if that does.
+
+        Outside of a run, a failed connection counts if the same destination accepts one at another time of the test.
+        Otherwise the test has no verdict, unless the Service or the pod exists, has that port, answers through its
+        kubelet, and is still closed to the client pod when the test ends.
 
         >>> cluster.client_pod()
         >>> requests.get("http://web:8080/")
@@ -133,8 +139,7 @@ class Deploying(Supervising):
             is_new = key not in self._client_pods
             if is_new:
                 pod = self._client_pods[key] = ClientPod(self._cluster, name, node)
-                if name == "client":
-                    self._cleanups.enter_context(routing_through(pod))
+                self._cleanups.enter_context(routing_through(Connections(pod, self._reached)))
         if not is_new:
             self._client_pods[key]._restore()
         return self._client_pods[key]

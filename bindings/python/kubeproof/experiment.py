@@ -13,16 +13,18 @@ from typing import TYPE_CHECKING, Any, Optional, Union
 
 import _kubeproof
 
-from .assertions import note_truth_test
+from .assertions import note_truth_test, place_of_caller
 from .claim import Decision
-from .errors import Error
+from .errors import Error, NoVerdict
 from .fault_fields import experiment_fields, experiment_source, fault_entry, traffic_entry
 from .finding import Finding, finding_of
 from .injection import chaos_command
 from .kube import Manifest, manifests
+from .pending import defer, withdraw
 from .program import ApiProxy
 from .remote_faults import RemoteFaults
 from .targets import Target, _reference
+from .unasserted import Results
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -31,8 +33,10 @@ if TYPE_CHECKING:
 class ExperimentResult:
     """The result of `Experiment.run`. It is true in a condition only if the experiment passed.
 
+    In pytest, an outcome other than a pass becomes that of the test, unless an `assert` statement uses the result's
+    truth or its `outcome`.
+
     Attributes:
-        outcome: "pass", "fail", or "inconclusive" if the run has shown nothing.
         message: the cause of an outcome other than "pass".
         findings: the `Finding` of each failure.
         line: one line that begins with PASS, FAIL or NO VERDICT, and says what was shown.
@@ -44,7 +48,7 @@ class ExperimentResult:
         self._record = record
         self._result = record["results"][0]
         self._decision = Decision.of(record["verdict"])
-        self.outcome: str = self._decision.outcome
+        self._results = Results("experiment", 'assert that its `outcome` is "fail"')
         self.findings = [finding_of(each) for each in record.get("findings", ())]
         if self._decision.valid is False:
             covered = set(map(str, self.findings))
@@ -52,8 +56,16 @@ class ExperimentResult:
                               if reason not in covered]
         self.message: str = self._result["message"] or ("" if self else "; ".join(self._decision.reasons))
         self.line: str = self._decision.line
+        self._results.add(self._decision.valid, f"{self.line}\n{self.explain()}", self.findings)
+
+    @property
+    def outcome(self) -> str:
+        """One of "pass", "fail", and "inconclusive" if the run has shown nothing."""
+        self._results.note_use(self._decision.valid, "outcome")
+        return self._decision.outcome
 
     def __bool__(self) -> bool:
+        self._results.note_use(self._decision.valid)
         note_truth_test(self.findings if self._decision.valid is False else ())
         return self._decision.valid is True
 
@@ -124,10 +136,17 @@ class Experiment:
     def fault(self, fault: str, target: Optional[Target] = None, **fields: Any) -> Experiment:
         """Adds a fault, with the arguments of `faults.inject`, `at` for its start and `lasting` for its duration."""
         self._faults.append((fault, target, fields))
+        place = place_of_caller()
+
+        def refuse() -> None:
+            raise NoVerdict(f"the fault {fault} at {place} was never injected, because its experiment did not run")
+
+        defer(self, refuse)
         return self
 
     def source(self, cluster: Cluster) -> dict[str, Any]:
         """Returns the experiment in the form of its file, for the namespace of this cluster."""
+        withdraw(self)
         source = copy.deepcopy(self._source)
         spec = source["spec"]
         if spec.get("namespace", ".context") == ".context":

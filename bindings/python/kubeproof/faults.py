@@ -7,11 +7,13 @@ from typing import Any, Iterator, Optional
 
 import _kubeproof
 
+from .blocks import must_be_entered
 from .deployment import Deploying
 from .errors import NoEffect, UnsupportedFault
 from .evidence import Tally
 from .injection import Injection
 from .injector import Injector
+from .pending import defer
 from .targets import Target, _is_component
 
 # These stop a process, which is an effect whatever else is counted.
@@ -25,8 +27,10 @@ class Faults(Injector):
 
     `inject` has all faults, for all targets. The other methods are shortcuts. They take pods and nodes, and the
     processes of a simulated or local cluster, such as "store-0", "apiserver-0" and "kubelet-node-1"; `kill`, `pause`
-    and `isolate` also take programs. A fault is in force when its call returns, and `heal_all` undoes all of them. A
-    fault that the cluster lacks raises `UnsupportedFault`.
+    and `isolate` also take programs. `inject`, `partition`, `lose_node`, `broken` and `record` need a `with`
+    block. Any other fault is in force when its call returns, and `heal_all` undoes all of them. A fault of a pod, a
+    node or a program ends with its test at the latest, which has no verdict if the fault had no effect. A fault that
+    the cluster lacks raises `UnsupportedFault`.
 
     >>> cluster.faults.kill("store-0"); cluster.sleep(3); cluster.faults.restart("store-0")
     """
@@ -83,8 +87,7 @@ class Faults(Injector):
         if not self._is_process(process):
             self._release("kill", process)
             injection = self._prepare("power-cut", process, fields, limit=_LIMIT)
-            self._start(injection)
-            self._held["kill", self._key(process)] = injection
+            self._keep(("kill", self._key(process)), injection)
         elif fields:
             raise TypeError(f"the power cut of {process} takes no {', '.join(fields)}")
         else:
@@ -244,6 +247,7 @@ class Faults(Injector):
         """
         return dict(self._faults.effects())
 
+    @must_be_entered
     @contextmanager
     def broken(self, process: Target) -> Iterator[None]:
         """Kills a process, and restarts it at the end of the `with` block.
@@ -270,7 +274,10 @@ class Faults(Injector):
         """Injects a fault by its name in `kubeproof history record --help`, such as "kill:leader" or
         "delay:minority:amount=50ms".
 
-        If the fault lasts, `end` ends it. If there is no such target at the moment, nothing happens.
+        If the fault lasts, `end` ends it. If there is no such target at the moment, nothing happens in a nemesis.
+
+        Raises:
+            NoEffect: there is no such target, and the caller is not a nemesis.
 
         Backends: sim, process
         """
@@ -283,20 +290,28 @@ class Faults(Injector):
         if not met or not lasts or name in _STOPPING:
             self._count(name, "" if met else why)
         self._report(f"start-{name} {met}" if met and lasts else f"{name} {met or why}")
+        if not met and Tally.current() is None:
+            raise NoEffect(f"{name} did not begin: {why}")
 
     def end(self, name: str) -> None:
         """Ends the fault that `begin` injected under this name.
 
+        Raises:
+            NoEffect: it had none, and the caller is not a nemesis.
+
         Backends: sim, process
         """
-        self._end_named(name)
+        had_effect = self._end_named(name)
         self._tell(f"stop-{name}")
+        if not had_effect and name not in _STOPPING and Tally.current() is None:
+            raise NoEffect(f"{name} had no effect")
 
-    def _end_named(self, name: str) -> None:
+    def _end_named(self, name: str) -> bool:
         had_effect = self._faults.end(name)
         tally = self._begun.pop(name, None)
         if tally is not None:
             tally.note(name, "" if had_effect else "it hit nothing")
+        return bool(had_effect)
 
     def _stop_all(self, *, of_nemeses: bool = False) -> list[NoEffect]:
         for name in sorted(self._begun):
@@ -334,9 +349,17 @@ class Faults(Injector):
             self._release(fault, target)
         if key not in self._held:
             limit = _SIMULATED_LIMIT if self._cluster.backend == "sim" else _LIMIT
-            injection = self._prepare(fault, target, fields, limit=limit)
-            self._start(injection)
-            self._held[key] = injection
+            self._keep(key, self._prepare(fault, target, fields, limit=limit))
+
+    def _keep(self, key: tuple[str, str], injection: Injection) -> None:
+        """Only the end of a fault shows whether it had an effect, so a test must not be able to leave that out."""
+        def end() -> None:
+            if self._held.get(key) is injection:
+                self._stop(self._held.pop(key))
+
+        self._start(injection)
+        self._held[key] = injection
+        defer(injection, end, self._cluster)
 
     def _release(self, fault: str, target: Any) -> None:
         injection = self._held.pop((fault, self._key(target)), None)

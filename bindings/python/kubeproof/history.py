@@ -16,6 +16,7 @@ from .claim import Claim, counted
 from .finding import Finding
 from .mistakes import name_of, refuse_uncalled, refuse_unrun, truth_of
 from .model import Model, check_model
+from .unasserted import Results, judging
 
 
 _encode = json.JSONEncoder(allow_nan=False, ensure_ascii=False).encode
@@ -48,6 +49,7 @@ class History:
                 raise type(error)(f"line {len(lines) + 1}: {error}") from None
         self._history = _kubeproof.History("\n".join(lines), "jsonl")
         self._events: Optional[list[dict[str, Any]]] = None
+        self._results = _results()
 
     @classmethod
     def parse(cls, text: Union[str, bytes], format: str = "") -> History:
@@ -62,6 +64,7 @@ class History:
         history = cls.__new__(cls)
         history._history = compiled
         history._events = None
+        history._results = _results()
         return history
 
     @classmethod
@@ -98,6 +101,10 @@ class History:
         return self._events
 
 
+def _results() -> Results:
+    return Results("run or check", "use run.assert_invalid(), or assert that `valid` is False")
+
+
 def to_line(event: Mapping[str, Any]) -> str:
     """An event as the core reads it. `TypeError` or `ValueError` for what JSON cannot carry.
 
@@ -111,8 +118,10 @@ def to_line(event: Mapping[str, Any]) -> str:
 class Verdict:
     """The result of a check. It is true in a condition only if the history is certainly valid.
 
+    In pytest, a verdict other than a pass becomes that of the test, unless an `assert` statement uses its truth or
+    its `valid`.
+
     Attributes:
-        valid: True, False, or None if the checker gave up or the history proves nothing.
         explanation: for an invalid history, the few operations that show the violation.
         findings: for the result of a check, the `Finding` of each violation. Their rule is "invalid-history".
         details: the checker's counts and examples. The keys depend on the checker.
@@ -122,6 +131,7 @@ class Verdict:
     """
 
     findings: Sequence[Finding] = ()
+    _results: Optional[Results] = None  # if it was returned to the test
 
     def __init__(self, valid: Optional[bool], explanation: str = "", details: Optional[dict[str, Any]] = None):
         self.valid = truth_of(valid)
@@ -131,6 +141,23 @@ class Verdict:
         self.details = details or {}
         self.line = ""
         self._claim: Optional[Claim] = None
+
+    @property
+    def valid(self) -> Optional[bool]:
+        """True, False, or None if the checker gave up or the history proves nothing."""
+        if self._results is not None:
+            self._results.note_use(self._valid, "valid")
+        return self._valid
+
+    @valid.setter
+    def valid(self, valid: Optional[bool]) -> None:
+        self._valid = valid
+
+    def _returned_for(self, history: History, place: str = "") -> Verdict:
+        """Notes that the test must assert it."""
+        self._results = history._results
+        self._results.add(self.valid, f"{self.line}\n{self}", self.findings, place)
+        return self
 
     def _decided_by(self, claim: Claim) -> Verdict:
         """Returns a copy that has the verdict of the claim. This is the only way in which the package sets `valid`."""
@@ -143,6 +170,8 @@ class Verdict:
     def __bool__(self) -> bool:
         note_truth_test(self.findings if self.valid is False else ())
         note_doubt((self.line or str(self)) if self.valid is None else "")
+        if self._results is not None:
+            self._results.note_use(self.valid)
         return self.valid is True
 
     def __str__(self) -> str:
@@ -167,7 +196,9 @@ class Checker:
 
     def __call__(self, history: History, usual: Sequence[str] = ()) -> Verdict:
         """Checks a history. `usual` are the names of its workload's checkers."""
-        return self._judge(history, usual)
+        with judging():
+            verdict = self._judge(history, usual)
+        return verdict._returned_for(history)
 
 
 def linearizable(model: Union[str, Model, None] = None, *, steps: Optional[int] = None, memory: int = 1024) -> Checker:
@@ -201,11 +232,13 @@ def judge(history: History, checker: Union[str, Checker, Callable[[History], Any
           usual: Sequence[str] = ()) -> Verdict:
     """The verdict of any kind of checker; None stands for the usual ones."""
     if isinstance(checker, Checker):
-        return _settled(checker(history, usual), history)
+        with judging():
+            return _settled(checker(history, usual), history)
     if checker is linearizable:
         refuse_uncalled(checker, "checker")
     if callable(checker):
-        return _ask(checker, history)
+        with judging():
+            return _ask(checker, history)
     names = [checker] if checker else list(usual)
     if not names:
         raise ValueError("name a checker: this workload has none")
@@ -238,9 +271,8 @@ def check(history: Union[History, str, Path, Iterable[Mapping[str, Any]]], check
         history = History.read(history)
     elif not isinstance(history, History):
         history = History(history)
-    if independent:
-        history = History._of(history._history.independent())
-    return judge(history, linearizable(model) if checker is None else checker)
+    judged = History._of(history._history.independent()) if independent else history
+    return judge(judged, linearizable(model) if checker is None else checker)._returned_for(history)
 
 
 def models() -> dict[str, str]:

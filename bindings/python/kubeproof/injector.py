@@ -10,6 +10,7 @@ from typing import Any, Callable, Iterator, Mapping, Optional
 
 import _kubeproof
 
+from .blocks import must_be_entered
 from .deployment import Deploying
 from .errors import Error, NoEffect, Unsupported, UnsupportedFault
 from .evidence import Tally
@@ -52,10 +53,13 @@ class Injector:
             backends.setdefault(row["name"], {}).update(dict.fromkeys(row["backends"]))
         return {name: list(found) for name, found in backends.items()}
 
+    @must_be_entered
     @contextmanager
     def inject(self, fault: str, target: Optional[Target] = None, *, limit: float = 600,
                **fields: Any) -> Iterator[None]:
         """Injects any fault of `kubeproof chaos faults`, and holds it while the block runs.
+
+        Nothing happens until the `with` block is entered. If it never is, the test has no verdict.
 
         >>> with cluster.faults.inject("delay", kp.pods("app=db"), amount=0.2): ...
         >>> with cluster.faults.inject("drain", "node/node-1"): ...
@@ -77,6 +81,7 @@ class Injector:
         with self._holding(self._prepare(fault, target, fields, limit=limit)):
             yield
 
+    @must_be_entered
     @contextmanager
     def partition(self, side: Target, other_side: Target, **fields: Any) -> Iterator[None]:
         """Drops all packets between two groups of pods or nodes, in both directions, while the block runs.
@@ -88,6 +93,7 @@ class Injector:
         with self.inject("partition", side, peers=other_side, **fields):
             yield
 
+    @must_be_entered
     @contextmanager
     def lose_node(self, node: str) -> Iterator[None]:
         """Takes a node away while the block runs: it stops reporting, and nothing reaches its pods.
@@ -111,6 +117,7 @@ class Injector:
                 held.enter_context(self.inject("kill", f"kubelet-{name}"))
             yield
 
+    @must_be_entered
     @contextmanager
     def record(self, name: str, detail: str = "") -> Iterator[None]:
         """Shows a fault that the block itself causes in the history and the report of a run.

@@ -4,27 +4,36 @@ from __future__ import annotations
 
 import builtins
 import json
+import sys
 from contextlib import ExitStack, contextmanager, suppress
 from typing import Any, Callable, Iterator, Mapping, Optional, Sequence, Union
 from urllib.parse import urlencode
 
 import _kubeproof
 
-from .access import Identity, attributes_of, is_allowed, preparing
+from .access import Identity, attributes_of, denied_verb, is_allowed, preparing
+from .assertions import expects_any_error, is_own_frame, place_of_caller
 from .core import Core
-from .errors import ApiError, Forbidden, ForcedPull, NotFound, NoVerdict, TimedOut, Unreachable
+from .denials import Denials, Question
+from .errors import ApiError, Error, Forbidden, ForcedPull, NotFound, NoVerdict, TimedOut
+from .field_paths import FieldPaths
 from .manifest_files import Manifest, manifests
-from .objects import Object, Objects, selector_text
+from .mistakes import must_be_used
+from .objects import Object, Objects, origins, selector_text
 from .own_images import own_containers, pod_specs
 from .paging import read_pages
+from .pending import defer, defer_error
 from .resources import Resource, Resources
+from .sightings import Sightings, namespace_address
 from .unmodeled import describe_unmodeled
+from .watch import Watch
 
 __all__ = ["Kube", "Manifest", "Watch", "manifests"]
 
 Labels = Union[str, Mapping[str, str]]
 
 _CRD_TIMEOUT = 60.0
+_SCHEMA_TIMEOUT = 10.0
 # Server-side apply refuses an unknown field in these words, even without strict validation.
 _UNDECLARED = "field not declared in schema"
 _PATCHES = {
@@ -52,6 +61,13 @@ class Kube:
         self._owner: Kube = cluster if isinstance(cluster, Kube) else self
         self._resources: Resources = Resources(self._discover) if self._owner is self else self._owner._resources
         self._cleanups = ExitStack()  # closed with the cluster, while it still answers
+        self._is_namespace_implied = False  # by the latest call
+        if self._owner is self:
+            self._sightings = Sightings()
+            self._denials = Denials(cluster, self.request, self._list, self._resources, self._sightings)
+            self._field_paths = FieldPaths(cluster, lambda path: self._request("GET", path, None, None,
+                                                                               within=_SCHEMA_TIMEOUT))
+            origins[id(self._field_paths)] = self._field_paths
 
     @property
     def _kube(self) -> _kubeproof.Kube:
@@ -63,11 +79,21 @@ class Kube:
         with preparing(f"the discovery request for {path}"):
             return self.request("GET", path)
 
+    def _place(self, namespace: Optional[str]) -> str:
+        self._is_namespace_implied = not namespace and self.namespace == self._owner.namespace
+        return namespace or self.namespace
+
+    def _object(self, answer: Any) -> Object:
+        item = Object(answer)
+        item._origin = id(self._owner._field_paths)
+        return item
+
+    @must_be_used("assert it")
     def can(self, verb: str, resource: str, name: str = "", namespace: Optional[str] = None) -> bool:
         """Returns whether the authorizers allow this user a request, as `kubectl auth can-i` does.
 
         The resource may have a subresource, as in "pods/exec", or be a path such as "/metrics". With `namespace="*"`,
-        the user needs the permission in all namespaces. Admission is not asked.
+        the user needs the permission in all namespaces. Admission is not asked. `as_user` says when a denial counts.
 
         Raises:
             ValueError: the verb or the resource is unknown. The server would answer such a question with no.
@@ -77,8 +103,30 @@ class Kube:
 
         Backends: sim, process, remote
         """
-        attributes = attributes_of(self._resources, verb, resource, name, namespace or self.namespace)
-        return is_allowed(self._identity, attributes, self.request, self._owner.request)
+        attributes = attributes_of(self._resources, verb, resource, name, self._place(namespace))
+        question = Question.of_review(attributes)
+        allowed = self._ask(question)
+        self._note_access(question, allowed)
+        return allowed
+
+    def _ask(self, question: Question) -> bool:
+        return is_allowed(self._identity, question.spec(), self.request, self._owner.request)
+
+    def _note_access(self, question: Question, allowed: bool) -> None:
+        is_review = question.group == "authorization.k8s.io" and question.resource.startswith("selfsubject")
+        if self._owner is self or is_review:
+            return
+        if allowed:
+            self._owner._denials.note_success(self._identity, question)
+        else:
+            is_implied = self._is_namespace_implied and question.namespace == self.namespace
+            self._owner._denials.note_denial(self._identity, question, self._ask, is_namespace_implied=is_implied)
+
+    def _refusal(self, code: int, status: dict[str, Any], question: Question) -> Error:
+        error = self._identity.error_of(code, status)
+        if verb := denied_verb(error):
+            self._note_access(question._replace(verb=verb), False)
+        return error
 
     # ---- objects ----
 
@@ -93,15 +141,16 @@ class Kube:
         if subresource == "log":
             raise ValueError(f'a log is text, not an object: use logs("{kind}/{name}")')
         resource = self._resources.named(kind)
-        answer = self.request("GET", resource.path(namespace or self.namespace, name, subresource))
+        answer = self.request("GET", resource.path(self._place(namespace), name, subresource))
         if not isinstance(answer, dict):
             raise ValueError(f"{kind}/{name}/{subresource} is not an object: use request() to read it")
-        return Object(answer)
+        return self._object(answer)
 
     def list(self, kind: str, namespace: Optional[str] = None, *, labels: Labels = "", fields: Labels = "") -> Objects:
         """Lists the objects of a kind. `namespace="*"` covers all namespaces.
 
-        A selector is a dictionary, or a string as kubectl takes it.
+        A selector is a dictionary, or a string as kubectl takes it. An empty list leaves the test without a verdict if
+        its namespace never exists, or if no object that the test reads or writes has a label that it asks for.
 
         >>> cluster.list("pods", labels={"app": "web"}).names
         >>> cluster.list("pods", labels="app in (web, db)", fields="status.phase=Running")
@@ -109,11 +158,47 @@ class Kube:
         Backends: sim, process, remote
         """
         resource = self._resources.named(kind)
-        place = "" if namespace == "*" else namespace or self.namespace
+        place = "" if namespace == "*" else self._place(namespace)
         query = {"labelSelector": selector_text(labels), "fieldSelector": selector_text(fields)}
         answer = self._list(resource.path(place), query)
         common = {"apiVersion": resource.api_version, "kind": resource.kind}
-        return Objects((Object({**common, **item}) for item in answer["items"]), answer["metadata"]["resourceVersion"])
+        where = [f"in {place}" * bool(place and resource.namespaced), *query.values()]
+        self._owner._sightings.note_list(" ".join([resource.plural, *filter(None, where)]), len(answer["items"]))
+        if not answer["items"] and not is_own_frame(sys._getframe(1)):
+            self._owner._require_namespace(place * resource.namespaced)
+            self._owner._require_labels(query["labelSelector"])
+        return Objects((self._object({**common, **item}) for item in answer["items"]),
+                       answer["metadata"]["resourceVersion"])
+
+    def _require_labels(self, selector: str) -> None:
+        def check() -> None:
+            if unknown := self._sightings.unknown_labels(selector):
+                raise NoVerdict(f"the empty list at {place} shows nothing: no object or pod template that the test has "
+                                f"seen has the label {unknown[0]}")
+
+        if self._sightings.unknown_labels(selector):
+            place = place_of_caller()
+            defer((self, selector), check, self._cluster)
+
+    def _require_namespace(self, name: str) -> None:
+        """The server lists and watches a namespace that does not exist like an empty one."""
+        def is_missing() -> bool:
+            try:
+                if name and namespace_address(name) not in self._sightings:
+                    self.request("GET", self._resources.named("namespaces").path("", name))
+            except Forbidden:  # a user who is confined to namespaces cannot list a misspelled one
+                self._sightings.note(f"/api/v1/namespaces/{name}", None)
+            except NotFound:
+                return True
+            return False
+
+        def check() -> None:
+            if is_missing():
+                raise NoVerdict(f"the namespace {name}, which is read at {place}, does not exist")
+
+        if is_missing():
+            place = place_of_caller()
+            defer((self, namespace_address(name)), check, self._cluster)
 
     def create(self, manifest: Manifest, *, strict: bool = True) -> Object:
         """Creates the objects of a manifest, and returns the last one. It takes the same arguments as `apply`.
@@ -190,7 +275,7 @@ class Kube:
             raise TypeError("patch: expected the fields to change")
         if how not in _PATCHES:
             raise ValueError(f"how: expected one of {', '.join(_PATCHES)}, not '{how}'")
-        path = self._resources.named(kind).path(namespace or self.namespace, name, subresource)
+        path = self._resources.named(kind).path(self._place(namespace), name, subresource)
         with _explaining_strictness():
             return self._note(self.request("PATCH", path, patch, query=_validation(strict), content_type=_PATCHES[how]))
 
@@ -212,7 +297,7 @@ class Kube:
             options["gracePeriodSeconds"] = int(grace)
         if propagation:
             options["propagationPolicy"] = propagation
-        self.request("DELETE", self._resources.named(kind).path(namespace or self.namespace, name), options)
+        self.request("DELETE", self._resources.named(kind).path(self._place(namespace), name), options)
 
     def events(self, about: Object) -> builtins.list[str]:
         """Returns the Events about an object, each as "Reason: message".
@@ -236,10 +321,19 @@ class Kube:
         Backends: sim, process, remote
         """
         resource = self._resources.named(kind)
-        place = "" if namespace == "*" or not resource.namespaced else namespace or self.namespace
+        place = "" if namespace == "*" or not resource.namespaced else self._place(namespace)
         opened = self._kube.watch(resource.group, resource.version, resource.plural, place, selector_text(labels),
                                   selector_text(fields), since)
-        return Watch(self._cluster, opened, f"{kind} of {place or 'the cluster'}", self._identity)
+        if not is_own_frame(sys._getframe(1)):
+            self._owner._require_namespace(place)
+        path = resource.path(place)
+
+        def object_of(changed: Any) -> Object:
+            self._owner._sightings.note(path, changed)
+            return self._object(changed)
+
+        return Watch(self._cluster, opened, f"{kind} of {place or 'the cluster'}", object_of,
+                     lambda code, status: self._refusal(code, status, Question.of_request("GET", path)))
 
     # ---- any request ----
 
@@ -258,6 +352,7 @@ class Kube:
         given = {key: value for key, value in (query or {}).items() if value not in (None, "")}
         target = path + ("?" + urlencode(given) if given else "")
         text = "" if body is None else json.dumps(body)
+        self._owner._sightings.note_labels(body)
         is_of_secrets = "/secrets" in path and path.startswith("/api/v1/")
         if is_of_secrets and isinstance(body, dict):
             _kubeproof.hide_secrets({**json.loads(text), "kind": "Secret"}, [])
@@ -271,7 +366,13 @@ class Kube:
         parsed = json.loads(text) if answered.startswith("application/json") else text
         if code >= 400:
             status = parsed if isinstance(parsed, dict) else {"message": str(parsed)}
-            raise self._identity.error_of(code, status)
+            question = Question.of_request(method, path)
+            is_apply = content_type == _PATCHES["apply"]  # which may create its object
+            raise self._refusal(code, status, question._replace(name="") if is_apply else question)
+        if self._owner is not self:
+            self._note_access(Question.of_request(method, path), True)
+        if "dryRun=" not in target:
+            self._owner._sightings.note(path, parsed)
         if is_of_secrets and isinstance(parsed, dict) and parsed.get("kind") == "Secret":
             _kubeproof.hide_secrets(parsed, [])
         self._cluster._note_write(method, path)
@@ -300,7 +401,7 @@ class Kube:
             if self._cluster.backend == "remote":
                 item = self._without_own_pulls(item)
             with _explaining_strictness():
-                done = self._note(act(resource, item.namespace or self.namespace, item))
+                done = self._note(act(resource, self._place(item.namespace), item))
             if is_definition:
                 definitions.append(done)
         for definition in definitions:
@@ -334,7 +435,7 @@ class Kube:
                    for each in own_containers(tried["spec"], self._cluster._named_image))
 
     def _note(self, answer: Any) -> Object:
-        written = Object(answer)
+        written = self._object(answer)
         self._cluster._written_containers |= describe_unmodeled(written)
         return written
 
@@ -371,66 +472,18 @@ def _explaining_strictness() -> Iterator[None]:
     try:
         yield
     except ApiError as error:
-        if "strict decoding error" in error.message:  # text of: the API server
+        is_strict = "strict decoding error" in error.message  # text of: the API server
+        is_unknown = is_strict or _UNDECLARED in error.message
+        lacks_namespace = isinstance(error, NotFound) and error.status.get("details", {}).get("kind") == "namespaces"
+        if (is_unknown or lacks_namespace) and expects_any_error("ApiError", "Error", "Exception"):
+            defer_error(NoVerdict(f"the test accepts any refusal at {place_of_caller()}, and this one concerns a name "
+                                  f"in the request; if it is the expected one, give pytest.raises a `match`: {error}"))
+        if is_strict:
             error.args = (f"{error}\nUnknown fields are refused, as in kubectl. Earlier versions of kubeproof let the "
                           "server drop them; pass strict=False to get that behavior.",)
         elif _UNDECLARED in error.message:
             error.args = (f"{error}\nUnknown fields are refused, as in kubectl. Pass strict=False to drop them.",)
         raise
-
-
-class Watch:
-    """The changes of objects, in the server's order. It is iterable, and closes at the end of a `with` block.
-
-    Backends: sim, process, remote
-    """
-
-    def __init__(self, cluster: Core, watch: _kubeproof.Watch, what: str, identity: Identity):
-        self._cluster, self._identity = cluster, identity
-        self._watch = watch
-        self._what = what
-
-    def next(self, within: float = 30) -> tuple[str, Object]:
-        """Returns the next change ("ADDED", "MODIFIED", "DELETED" or "BOOKMARK") and its object.
-
-        Raises:
-            TimedOut: there was no change within `within` seconds.
-            ApiError: the server ended the watch.
-            Unreachable: the connection was lost.
-        """
-        if not self._cluster._wait(self._watch, within):
-            raise TimedOut(f"no change of {self._what} within {within} s")
-        taken = self._watch.take()
-        if taken is not None:
-            return taken[0], Object(taken[1])
-        end = self._watch.end
-        if end.get("code", 0) == 599:
-            raise Unreachable(end.get("message", ""))
-        raise self._identity.error_of(end.get("code", 0),
-                                      {**end, "message": end.get("message") or "the server ended the watch"})
-
-    def __iter__(self) -> Iterator[tuple[str, Object]]:
-        """Changes until there is none for 30 seconds."""
-        while True:
-            try:
-                yield self.next()
-            except TimedOut:
-                return
-
-    def close(self) -> None:
-        """Ends the watch.
-
-        >>> watch.close()
-
-        Backends: sim, process, remote
-        """
-        self._watch.cancel()
-
-    def __enter__(self) -> Watch:
-        return self
-
-    def __exit__(self, *_: Any) -> None:
-        self.close()
 
 
 def _plain(text: str) -> str:

@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+import dis
+import functools
 import inspect
+import sys
+from types import CodeType
 from typing import Any, Callable, Optional
 
 from .commands import CommandFailed
@@ -41,6 +45,24 @@ def refuse_unrun(answer: Any, function: Callable[..., Any]) -> None:
         return
     raise TypeError(f"{name_of(function)} gave a {type(answer).__name__}, so none of its code has run: write it "
                     "without `yield` and `async`")
+
+
+def must_be_used[**P, T](advice: str) -> Callable[[Callable[P, T]], Callable[P, T]]:
+    """Decorates a function whose only effect is its result. A statement that drops the result raises `TypeError`."""
+    def decorate(function: Callable[P, T]) -> Callable[P, T]:
+        @functools.wraps(function)
+        def call(*arguments: P.args, **options: P.kwargs) -> T:
+            result, caller = function(*arguments, **options), sys._getframe(1)
+            if _drops_result(caller.f_code, caller.f_lasti):
+                raise TypeError(f"the result of {function.__name__}(...) is dropped, so it does nothing; {advice}")
+            return result
+        return call
+    return decorate
+
+
+@functools.lru_cache(maxsize=256)
+def _drops_result(code: CodeType, offset: int) -> bool:
+    return next(each for each in dis.get_instructions(code) if each.offset > offset).opname == "POP_TOP"
 
 
 def refuse_uncalled(given: Any, argument: str) -> None:

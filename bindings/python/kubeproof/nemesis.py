@@ -25,7 +25,7 @@ from typing import Any, Callable, Optional, Sequence, Union
 
 from . import named_faults
 from .cluster import Cluster, Nemesis as Nemesis
-from .mistakes import name_of, refuse_other_signature, refuse_unrun
+from .mistakes import must_be_used, name_of, refuse_other_signature, refuse_unrun
 from .program import Program
 from .recurring import RecurringFault, RecurringPartition, SearchingKill, SearchingTermination
 from .targets import Target, _is_component
@@ -39,8 +39,10 @@ class _Default(str):
 
 
 _ONE, _LEADER = _Default("one"), _Default("leader")
+_for_a_run = must_be_used("pass it to cluster.run(nemesis=...), or inject the fault with cluster.faults")
 
 
+@_for_a_run
 def mix(*nemeses: Union[str, Nemesis, Sequence[Nemesis]]) -> Sequence[Nemesis]:
     """Combines nemeses, which then run independently. A list of nemeses has the same effect.
 
@@ -49,6 +51,7 @@ def mix(*nemeses: Union[str, Nemesis, Sequence[Nemesis]]) -> Sequence[Nemesis]:
     return named_faults.flattened(nemeses)
 
 
+@_for_a_run
 def named(faults: str) -> Sequence[Nemesis]:
     """Returns the nemeses for a list of faults in the syntax of `kubeproof history record`.
 
@@ -59,6 +62,7 @@ def named(faults: str) -> Sequence[Nemesis]:
     return named_faults.flattened([faults])
 
 
+@_for_a_run
 def once(nemesis: Nemesis, *, after: float = 5) -> Nemesis:
     """Injects a single fault, `after` seconds into the run and for exactly its `lasting`. It waits for a target.
 
@@ -83,6 +87,7 @@ def once(nemesis: Nemesis, *, after: float = 5) -> Nemesis:
     return single
 
 
+@_for_a_run
 def fault(name: str, target: Optional[Targets] = None, *, every: float = 5, lasting: float = 2,
           search: bool = False, **fields: Any) -> Nemesis:
     """Repeats any fault of `faults.inject`, with the same fields.
@@ -101,6 +106,7 @@ def fault(name: str, target: Optional[Targets] = None, *, every: float = 5, last
     return (SearchingKill if name == "kill" else SearchingTermination)(name, target, fields, every, lasting)
 
 
+@_for_a_run
 def kill(target: Targets = _ONE, *, every: float = 5, lasting: float = 1, count: Optional[Count] = None,
          search: bool = False) -> Nemesis:
     """Kills a process and restarts it. The fault lasts until its target is back.
@@ -122,6 +128,7 @@ def kill(target: Targets = _ONE, *, every: float = 5, lasting: float = 1, count:
     return SearchingKill("kill", target, {} if count is None else {"count": count}, every, lasting)
 
 
+@_for_a_run
 def cut_power(target: Targets = _ONE, *, every: float = 5, lasting: float = 1, count: Optional[Count] = None,
               tear: bool = False, **fields: Any) -> Nemesis:
     """Kills a pod or a member of the store, which loses the data that it has not synced.
@@ -137,6 +144,7 @@ def cut_power(target: Targets = _ONE, *, every: float = 5, lasting: float = 1, c
                                                                              **fields})
 
 
+@_for_a_run
 def truncate_file(target: Targets, path: Optional[str] = None, *, size: Optional[int] = None, every: float = 5,
                   lasting: float = 1, count: Optional[Count] = None, **fields: Any) -> Nemesis:
     """Kills a pod, and cuts `size` bytes off the end of one of its files; by default, up to 1,024.
@@ -150,6 +158,7 @@ def truncate_file(target: Targets, path: Optional[str] = None, *, size: Optional
     return _with_fields("truncate-file", target, every, lasting, path=path, size=size, count=count, **fields)
 
 
+@_for_a_run
 def corrupt_file(target: Targets, path: Optional[str] = None, *, size: Optional[int] = None, every: float = 5,
                  lasting: float = 1, count: Optional[Count] = None, **fields: Any) -> Nemesis:
     """Kills a pod, and flips `size` bits in one of its files; by default, one. The rest is as for `truncate_file`.
@@ -159,6 +168,7 @@ def corrupt_file(target: Targets, path: Optional[str] = None, *, size: Optional[
     return _with_fields("corrupt-file", target, every, lasting, path=path, size=size, count=count, **fields)
 
 
+@_for_a_run
 def pause(target: Targets = _ONE, *, every: float = 5, lasting: float = 1) -> Nemesis:
     """Suspends a process, and resumes it.
 
@@ -167,6 +177,7 @@ def pause(target: Targets = _ONE, *, every: float = 5, lasting: float = 1) -> Ne
     return _lasting("pause", target, every, lasting)
 
 
+@_for_a_run
 def skew_clock(target: Targets = _ONE, *, by: float = 60, every: float = 5, lasting: float = 1) -> Nemesis:
     """Shifts a wall clock by `by` seconds, and restores it. For the cluster's own processes, the sign is drawn.
 
@@ -184,6 +195,7 @@ class partition:  # pylint: disable=invalid-name  # reads as a module
     """
 
     @staticmethod
+    @_for_a_run
     def majority_ring(target: Optional[Target] = None, *, every: float = 5, lasting: float = 2) -> Nemesis:
         """Every member reaches a majority, and no two reach the same one. It needs at least four pods or nodes."""
         if target is None:
@@ -191,6 +203,7 @@ class partition:  # pylint: disable=invalid-name  # reads as a module
         return RecurringPartition("majority-ring", target, every, lasting)
 
     @staticmethod
+    @_for_a_run
     def halves(target: Optional[Target] = None, *, every: float = 5, lasting: float = 2) -> Nemesis:
         """Separates a random minority from the majority."""
         if target is None:
@@ -198,6 +211,7 @@ class partition:  # pylint: disable=invalid-name  # reads as a module
         return RecurringPartition("halves", target, every, lasting)
 
     @staticmethod
+    @_for_a_run
     def isolate(target: Targets = _LEADER, *, every: float = 5, lasting: float = 2) -> Nemesis:
         """Separates one member from the others, a single pod from everything, or a program from the API server.
 

@@ -3,9 +3,18 @@
 from __future__ import annotations
 
 import html
+import sys
 from typing import Any, Mapping, Optional, Union
+from weakref import WeakValueDictionary
 
 _MISSING = object()
+# The `FieldPaths` of each cluster by its `id`. An object has only that number, so that it can be copied and pickled.
+origins: WeakValueDictionary[int, Any] = WeakValueDictionary()
+
+
+class _Status(str):
+    def __bool__(self) -> bool:
+        return self == "True"
 
 
 class Object(dict[str, Any]):
@@ -15,6 +24,8 @@ class Object(dict[str, Any]):
 
     Backends: sim, process, remote
     """
+
+    _origin = 0
 
     @property
     def name(self) -> str:
@@ -49,18 +60,26 @@ class Object(dict[str, Any]):
     def at(self, path: str, default: Any = None) -> Any:
         """Returns the field at a dotted path, or `default` if there is none. Keys may contain dots.
 
+        If the server's schema does not have the path, the test has no verdict, because the path may be misspelled.
+
         >>> pod.at("status.conditions.0.type"), node.at("metadata.labels.kubernetes.io/hostname")
 
         Backends: sim, process, remote
         """
         value = _find(self, path.split("."))
+        if value is _MISSING and sys._getframe(1).f_globals.get("__package__") != __package__:
+            if origin := origins.get(self._origin):
+                origin.note_missing(self, path)
         return default if value is _MISSING else value
 
     def condition(self, kind: str) -> Optional[str]:
-        """Returns the status of a condition: "True", "False", "Unknown", or None if the object does not have it."""
+        """Returns the status of a condition: "True", "False", "Unknown", or None if the object does not have it.
+
+        Only "True" is true in a condition.
+        """
         for condition in self.at("status.conditions") or ():
             if condition.get("type") == kind:
-                return condition.get("status")
+                return _Status(condition["status"]) if "status" in condition else None
         return None
 
     def __repr__(self) -> str:

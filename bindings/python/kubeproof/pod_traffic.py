@@ -18,6 +18,8 @@ from .fault_fields import experiment_source, traffic_entry
 class PodTraffic:
     """The results of `Cluster.pod_traffic`. They can be read after its `with` block.
 
+    They are true in a condition only if there were requests, and none of them failed.
+
     Attributes:
         request: the request that was sent, such as "GET /cart over TLS".
 
@@ -65,6 +67,9 @@ class PodTraffic:
         if self._results is None:
             raise Error("the results of pod_traffic are known only after its `with` block has ended without an error")
         return self._results[name]
+
+    def __bool__(self) -> bool:
+        return self.requests > 0 and self.failures == 0
 
     def __repr__(self) -> str:
         if self._results is None:

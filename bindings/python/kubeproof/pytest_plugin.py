@@ -85,6 +85,8 @@ def pytest_configure(config: pytest.Config) -> None:
     load_acceptance(config)
     config.pluginmanager.register(Remote(config), "kubeproof-remote")
     config.pluginmanager.register(pytest_results)
+    config.pluginmanager.import_plugin("kubeproof.pytest_default_config")
+    config.pluginmanager.import_plugin("kubeproof.pytest_pending")
     config.pluginmanager.import_plugin("kubeproof.pytest_pods")
     config.pluginmanager.import_plugin("kubeproof.pytest_keeping")
     cluster_observers.append(_leave_saving_to_plugin)
@@ -130,6 +132,9 @@ def pytest_report_header(config: pytest.Config) -> str:
 
 def _wishes(request: pytest.FixtureRequest) -> dict[str, Any]:
     wishes = wishes_of(request.node)
+    known = [*inspect.signature(simulate).parameters, *_OWN_WISHES]
+    for key in wishes.keys() - known:
+        raise TypeError(f"the marker kubeproof has no argument {key}; it takes {', '.join(known)}")
     for key, allowed in ("backend", ("sim", "process")), ("containers", ("real", "simulated")):
         if wishes.get(key, allowed[0]) not in allowed:
             raise ValueError(f"the marker kubeproof: {key} must be {' or '.join(allowed)}, not {wishes[key]!r}")
@@ -179,9 +184,6 @@ def module_cluster(request: pytest.FixtureRequest) -> Iterator[Cluster]:
 
 def _simulated(request: pytest.FixtureRequest, seed: int) -> Cluster:
     wishes = {key: value for key, value in _wishes(request).items() if key not in _OWN_WISHES}
-    known = [*inspect.signature(simulate).parameters, *_OWN_WISHES]
-    for key in wishes.keys() - known:
-        raise TypeError(f"the marker kubeproof has no argument {key}; it takes {', '.join(known)}")
     return simulate(**{"seed": seed, **wishes})
 
 

@@ -10,7 +10,8 @@ import pytest
 
 import _kubeproof
 
-from .cluster import Cluster, connect
+from .cluster import Cluster, connect_by
+from .default_config import kubeconfig_paths
 from .errors import Error
 from .guest import Guest, Survey, Terms, Unusable
 
@@ -55,8 +56,8 @@ class Remote:
             raise Unusable(self._trouble)
         options, cluster = self._options, None
         try:
-            cluster = connect(options.kubeproof_kubeconfig, image=options.kubeproof_image,
-                              allow_disruptive=options.kubeproof_allow_disruptive)
+            cluster = connect_by(kubeconfig_paths(options.kubeproof_kubeconfig), "", options.kubeproof_image,
+                                 options.kubeproof_allow_disruptive)
             self.survey = self.survey or Survey.of(cluster, self.terms)
         except (Error, OSError, ValueError) as error:
             if cluster is not None:

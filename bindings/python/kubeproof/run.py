@@ -13,11 +13,11 @@ from typing import Any, Callable, Iterator, Mapping, Optional, Sequence, Union
 
 import _kubeproof
 
-from .assertions import note_truth_test
+from .assertions import note_truth_test, place_of_caller
 from .base_workload import BaseWorkload
 from .claim import Claim
 from .core import Core
-from .errors import UndecidedRun
+from .errors import NoVerdict, UndecidedRun
 from .evidence import need_operations
 from .final_reads import is_only_missing
 from .finding import Finding, Violation
@@ -30,6 +30,9 @@ _MOST_FAULT_LINES = 20
 
 class Run:
     """The result of `Cluster.run`.
+
+    In pytest, a run that the test has not asserted is checked when the test ends. An invalid one fails the test, unless
+    it has called `assert_invalid`, or an `assert` statement has used the verdict.
 
     Attributes:
         history: the operations of all clients. Faults appear as operations of process -1.
@@ -69,6 +72,7 @@ class Run:
         self._allowed_anomalies: list[str] = getattr(workload, "_allowed_anomalies", list)()
         self._own_check = workload.check if workload and type(workload).check is not BaseWorkload.check else None
         self._verdict: Optional[Verdict] = None
+        self._place = place_of_caller()
         self._is_reported = False  # the test that made it has ended
 
     def check(self, checker: Union[str, Checker, Callable[[History], Any], None] = None, *,
@@ -105,12 +109,13 @@ class Run:
             verdict.explanation = "\n".join([str(verdict), *(f"note: {limit}" for limit in evidence.limits)])
         verdict.explanation = self._with_servers(verdict.explanation)
         self._verdict = verdict
-        return verdict
+        return verdict._returned_for(self.history, self._place)
 
     def assert_valid(self, checker: Union[str, Checker, Callable[[History], Any], None] = None) -> None:
         """Raises an `AssertionError` with the explanation unless `check` passes. A `Violation` has the findings."""
         __tracebackhide__ = True
         verdict = self.check(checker)
+        self.history._results.asserted.add(verdict.valid)
         if not verdict:
             message = f"{verdict.line}\n{self.explain()}"
             if verdict.valid is None:
@@ -128,6 +133,7 @@ class Run:
         """
         __tracebackhide__ = True
         verdict = self.check(checker)
+        self.history._results.asserted.add(verdict.valid)
         found = [name for name in _anomalies_in(verdict.details) if checker or name not in self._allowed_anomalies]
         if verdict.valid is not False:
             kind = AssertionError if verdict.valid else UndecidedRun
@@ -168,6 +174,22 @@ class Run:
                                                            errors="surrogateescape")
         return Path(folder) / "report.html"
 
+    def _check_at_end_of_test(self) -> None:
+        """`kubeproof.check` judges only the history, so the run still needs its evidence after it."""
+        __tracebackhide__ = True
+        results = self.history._results
+        if self._verdict is None and results.has_verdict:
+            evidence = self._evidence.decide()
+            if evidence.valid is None and False not in results.asserted:
+                raise UndecidedRun(f"{evidence.line}\nthe test checked only the history of the run at {self._place}")
+            results.add(evidence.valid, evidence.line, (), self._place)
+        elif self._verdict is None:
+            if not self._checkers and self._own_check is None:
+                raise NoVerdict(f"nothing has checked the run at {self._place}, and its workload has no checker; pass "
+                                "one to run.assert_valid")
+            self.check()
+        results.raise_unasserted()
+
     def _with_servers(self, text: str) -> str:
         if len(set(self._servers)) < 2:
             return text
@@ -187,6 +209,7 @@ class Run:
         """`assert run` would otherwise hold for every run."""
         verdict = self._latest_verdict()
         holds = bool(verdict)
+        self.history._results.note_use(verdict.valid)
         note_truth_test(() if holds else verdict.findings)
         return holds
 

@@ -12,6 +12,7 @@ from urllib.parse import quote
 import _kubeproof
 from _kubeproof import streams
 
+from .blocks import must_be_entered
 from .containers import Containers
 from .errors import ApiError, Error, Unreachable
 from .evidence import Tally
@@ -26,7 +27,7 @@ _URL_CHARACTERS = "/?&=%:@!$'()*+,;"
 
 
 class Response(NamedTuple):
-    """The response to `Cluster.http`.
+    """The response to `Cluster.http`. It is true in a condition only if its status is below 400.
 
     Attributes:
         status: the HTTP status code.
@@ -47,9 +48,14 @@ class Response(NamedTuple):
         """
         return json.loads(self.text)
 
+    def __bool__(self) -> bool:
+        return self.status < 400
+
 
 class Traffic:
     """The results of `Cluster.traffic`. They grow during its `with` block, and are complete after it.
+
+    They are true in a condition only if there were requests, and none of them failed.
 
     Backends: sim, process, remote
     """
@@ -81,6 +87,9 @@ class Traffic:
 
     def _counts(self) -> dict[str, Any]:
         return self._running.counts() if self._running else self._final
+
+    def __bool__(self) -> bool:
+        return self.requests > 0 and self.failures == 0
 
     def __repr__(self) -> str:
         errors = self.errors
@@ -125,6 +134,7 @@ class Requests(Containers):
         _raise_if_from_proxy(target, response)
         return response
 
+    @must_be_entered
     @contextmanager
     def traffic(self, ref: Reference, port: Union[int, str, None] = None, *, rate: float = 20, timeout: float = 2,
                 namespace: Optional[str] = None) -> Iterator[Traffic]:
@@ -169,6 +179,7 @@ class Requests(Containers):
             raise Error(f"no request was sent to {target}, because the block took less than {1 / rate:g} s of the "
                         "cluster's time. Wait inside it, with cluster.rollout() or cluster.sleep()")
 
+    @must_be_entered
     def pod_traffic(self, service: str, *, namespace: Optional[str] = None,
                     **fields: Any) -> AbstractContextManager[PodTraffic]:
         """Sends requests to a Service from a pod in the cluster, for the duration of a `with` block.

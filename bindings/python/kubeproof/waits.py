@@ -12,12 +12,13 @@ from typing import Any, Callable, Optional, TypeVar, Union
 
 from .api import Api
 from .diagnosis import diagnose, summarize
-from .errors import ApiError, NotFound, StoreError, TimedOut, Unreachable
+from .errors import ApiError, Forbidden, NotFound, NoVerdict, StoreError, TimedOut, Unreachable
 from .finding import Finding, Violation
 from .kube import kind_and_name
 from .mistakes import is_of_library, name_of, refuse_unrun
 from .objects import Object
 from .rollout_status import ROLLING_KINDS, is_available_when_updated, remaining
+from .sightings import Address
 
 T = TypeVar("T")
 
@@ -37,6 +38,7 @@ class Waits(Api):
 
         It keeps trying while an object does not exist, a container has not started, or a server does not answer,
         also to another library. A function that has `assert` statements and returns nothing holds when they all do.
+        A condition with `all(...)` does not hold while the lists that it reads have never had an element.
 
         Raises:
             TimedOut: the condition did not hold in time. The message shows the pods, their logs and warning Events.
@@ -48,30 +50,54 @@ class Waits(Api):
         def problem(last: Optional[Exception]) -> str:
             return f"{what or _describe(holds)} did not hold within {within:g} s" + (f": {last}" if last else "")
 
+        def evaluate() -> T:
+            value, vacuity = self._evaluate(holds)
+            if vacuity:
+                raise NotFound(404, "NotFound", vacuity)
+            return value
+
         if not _only_asserts(holds):
-            return self._poll(holds, within, problem, None)
-        return self._poll(lambda: [holds()], within, problem, None, AssertionError)[0]
+            return self._poll(evaluate, within, problem, None)
+        return self._poll(lambda: [evaluate()], within, problem, None, AssertionError)[0]
+
+    def _evaluate(self, holds: Callable[[], T]) -> tuple[T, str]:
+        """Returns the value of a condition, and the reason why that shows nothing."""
+        self._sightings.take_empty_lists()
+        value = holds()
+        refuse_unrun(value, holds)
+        empty = self._sightings.take_empty_lists()
+        if not empty or "all" not in getattr(getattr(holds, "__code__", None), "co_names", ()):
+            return value, ""
+        return value, f"all(...) had no element, because there have been no {' and no '.join(empty)}"
 
     def always(self, holds: Callable[[], Any], *, during: float = 2, what: str = "") -> None:
         """Checks that `holds()` stays true for `during` seconds, and raises `Violation` if it does not.
 
         It polls every millisecond at first, and every 50 ms in the end. To see every change, use `watch`.
 
+        Raises:
+            NoVerdict: the condition has `all(...)`, and the lists that it reads have never had an element.
+
         >>> cluster.always(lambda: len(cluster.list("pods")) <= 4, during=10)
 
         Backends: sim, process, remote
         """
+        if not during > 0:
+            raise ValueError(f"during: expected more than 0 seconds, got {during}")
         deadline = self._cluster.now + during
         pause = 0.001
-        while self._cluster.now < deadline:
-            value = holds()
-            refuse_unrun(value, holds)
+        while True:
+            value, vacuity = self._evaluate(holds)
             if not value:
                 finding = Finding("invariant-broken", object=what or _describe(holds),
                                   message="did not hold all the time")
                 raise Violation(f"{finding.object} {finding.message}", [finding])
             self._cluster.sleep(pause)
             pause = min(pause * 1.2, 0.05)
+            if self._cluster.now >= deadline:
+                break
+        if vacuity:
+            raise NoVerdict(f"{what or _describe(holds)} shows nothing: {vacuity}")
 
     def wait_for(self, kind: str, name: Any = None, condition: Union[str, Callable[[Object], Any]] = "", *,
                  namespace: Optional[str] = None, within: float = 30) -> Object:
@@ -117,6 +143,9 @@ class Waits(Api):
                   within: float = 30) -> None:
         """Waits until an object no longer exists.
 
+        Raises:
+            NoVerdict: nothing shows that it ever existed. No call of this cluster has seen it, and no Event names it.
+
         >>> cluster.delete("pod", "web")
         >>> cluster.wait_gone("pod", "web")
 
@@ -138,6 +167,17 @@ class Waits(Api):
                     + (finalizers and f"; its finalizers: {finalizers}"))
 
         self._poll(gone, within, problem, namespace)
+        resource = self._resources.named(kind)
+        address = Address(resource.group, resource.plural, (namespace or self.namespace) * resource.namespaced, name)
+        if address not in self._sightings and not self._has_events(resource.kind, address):
+            raise NoVerdict(f"nothing shows that {address} ever existed; check its name, or read it before it goes")
+
+    def _has_events(self, kind: str, address: Address) -> bool:
+        try:
+            return bool(self.list("events", address.namespace or "default",
+                                  fields={"involvedObject.kind": kind, "involvedObject.name": address.name}))
+        except Forbidden:
+            return False
 
     def _poll(self, holds: Callable[[], T], within: float, problem: Callable[[Optional[Exception]], str],
               namespace: Optional[str], *tolerated: type[Exception]) -> T:

@@ -21,9 +21,12 @@ def grant(cluster, subject, verbs, resources, kind="Group"):
 
 @pytest.mark.parametrize("name, groups, subject", [
     ("", [], "system:unauthenticated"), ("dev", ["developers"], "developers"), ("dev", [], "system:authenticated"),
-    ("system:serviceaccount:shop:api", [], "system:serviceaccounts:shop")])
+    ("system:serviceaccount:default:api", [], "system:serviceaccounts:default")])
 @pytest.mark.parametrize("may_ask", [True, False])
 def test_the_request_and_the_review_agree(cluster, name, groups, subject, may_ask):
+    cluster.apply([{"apiVersion": "v1", "kind": kind, "metadata": {"name": "api"}}
+                   for kind in ("Secret", "ServiceAccount")])
+    grant(cluster, "dev", ["list"], ["pods"], "User")
     user = cluster.as_user(name, groups=groups)
     if not may_ask:
         for binding in "system:basic-user", "system:discovery":
@@ -33,8 +36,8 @@ def test_the_request_and_the_review_agree(cluster, name, groups, subject, may_as
         user.list("secrets")
     grant(cluster, subject, ["list"], ["secrets"])
     cluster.eventually(lambda: user.can("list", "secrets"))
-    assert user.list("secrets") == []
-    assert not user.can("list", "secrets", namespace="*") and not user.can("get", "secret", "a")
+    assert user.list("secrets").names == ["api"]
+    assert not user.can("list", "secrets", namespace="*") and not user.can("get", "secret", "api")
 
 
 def test_subresources_and_paths(cluster):

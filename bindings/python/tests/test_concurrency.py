@@ -137,8 +137,9 @@ class Failing(Once):
     (kp.Conflict(409, "Conflict", "the object has been modified"), "fail", 0),
 ])
 def test_an_outcome_is_unknown_unless_the_error_says_otherwise(real, error, outcome, connection):
-    history = run_until_done(real, Failing(error), clients=1).history
-    assert history[1]["type"] == outcome and history[3]["value"] == connection
+    run = run_until_done(real, Failing(error), clients=1)
+    assert run.check(lambda history: history[1]["type"] == outcome and history[3]["value"] == connection,
+                     require_evidence=False)
 
 
 @pytest.mark.parametrize("error", [KeyError("x"), TypeError(), AssertionError(), kp.Unsupported("no")])
@@ -188,6 +189,17 @@ def test_a_nemesis_that_outlives_its_run_injects_nothing(real, monkeypatch):
         finally:
             nemesis_is_over.set()
 
-    real.run(workload=kp.workloads.register(), seconds=0.1, nemesis=blocked)
+    run = real.run(workload=kp.workloads.register(), seconds=0.1, nemesis=blocked)
     run_is_over.set()
+    assert run.check().valid is None
     assert nemesis_is_over.wait(60) and real.faults.running("store-0")
+
+
+def test_an_operation_that_waits_beyond_the_end_of_the_run_completes(real):
+    class Waiting(Once):
+        def invoke(self, client, op):
+            real.sleep(1.5)
+
+    run = real.run(Waiting(), clients=2, seconds=1, rate=1000)
+    assert [event["type"] for event in run.history] == ["invoke", "invoke", "ok", "ok"]
+    run.assert_valid(all_succeeded)

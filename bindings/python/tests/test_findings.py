@@ -37,12 +37,13 @@ def test_a_finding_has_the_fields_of_the_header_and_passes_through_the_core():
 
 def test_only_an_invalid_history_has_findings():
     verdict = kp.check(STALE, model="register")
+    assert verdict.valid is False
     finding, = verdict.findings
     assert finding.rule == "invalid-history" and finding.fails and verdict.line == f"FAIL: {finding}"
     assert list(finding.evidence) == verdict.explanation.splitlines()
-    assert not kp.check(STALE[:4], lambda history: True).findings and not kp.check([], model="register").findings
-    assert [str(each) for each in kp.check(STALE, lambda history: kp.Verdict(False, "bad \udcff")).findings] == \
-        ["bad \\udcff"]
+    empty, own = kp.check([], model="register"), kp.check(STALE, lambda history: kp.Verdict(False, "bad \udcff"))
+    assert not kp.check(STALE[:4], lambda history: True).findings and empty.valid is None and not empty.findings
+    assert own.valid is False and [str(each) for each in own.findings] == ["bad \\udcff"]
 
 
 def test_a_log_has_one_finding_for_each_anomaly():
@@ -74,6 +75,7 @@ def test_an_invariant_and_an_experiment_have_findings(sim):
     assert [(each.rule, each.object) for each in raised.value.findings] == [("invariant-broken", "two nodes")]
     experiment = kp.Experiment("stays-schedulable", settle=0).fault("cordon", "node/node-1", lasting=60)
     result = experiment.probe("it takes pods", "node/node-1", expect="!has(self.spec.unschedulable)").run(sim)
+    assert result.outcome == "fail"
     assert [(each.rule, each.object, each.check) for each in result.findings] == \
         [("probe-fails", "it takes pods", "stays-schedulable")]
 

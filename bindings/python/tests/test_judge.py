@@ -134,7 +134,7 @@ def test_a_verdict_is_what_every_order_says(model):
         good = is_good(step, state, calls)
         verdict = kp.check(events, model=model)
         if good and verdict.valid is None:
-            assert "no object was both changed and observed" in verdict.explanation, (seed, events)
+            assert verdict.valid is None and "no object was both changed and observed" in str(verdict), (seed, events)
             continue
         seen.add(good)
         assert verdict.valid is good, (seed, events)

@@ -238,7 +238,8 @@ def test_a_bank_needs_balances_that_change_but_not_at_once(cluster):
             self.calls += 1
             return self.balances[:self.calls - 1]
 
-    assert "NO VERDICT: no read saw a transfer" in run_of(cluster, Frozen()).check().line
+    verdict = run_of(cluster, Frozen()).check()
+    assert verdict.valid is None and "NO VERDICT: no read saw a transfer" in verdict.line
     run_of(cluster, Late()).assert_valid()
 
 

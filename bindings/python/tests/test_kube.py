@@ -44,7 +44,7 @@ def test_refusals_are_exceptions_of_their_kind(cluster):
     with pytest.raises(kp.Invalid):
         cluster.create(config_map("Not A Name"))
     with pytest.raises(kp.Forbidden):
-        cluster.as_user("ann").list("secrets")
+        cluster.as_user("ann", groups=["system:authenticated"]).list("secrets")
     with pytest.raises(kp.Error, match="no resource 'gadgets'"):
         cluster.list("gadgets")
     with pytest.raises(ValueError, match="needs an apiVersion"):
@@ -73,7 +73,7 @@ def test_a_server_is_asked_once_which_kinds_it_has(cluster, monkeypatch):
     request = cluster.request
     monkeypatch.setattr(cluster, "request", lambda method, path, *rest, **named: (
         asked.append(path), request(method, path, *rest, **named))[1])
-    for _ in range(2):
+    for _ in range(3):
         cluster.list("deployments")
     assert asked[-2:] == ["/apis/apps/v1/namespaces/default/deployments"] * 2
 

@@ -223,7 +223,8 @@ def test_a_duplicate_counts_once_however_often_it_is_read(sim):
         def read(self, cluster):
             return self.done(cluster) + self.done(cluster)[:2]
 
-    assert sim.run(Twice(lambda number: 0), seconds=3).check().details["duplicated"]["count"] == 2
+    verdict = sim.run(Twice(lambda number: 0), seconds=3).check()
+    assert verdict.valid is False and verdict.details["duplicated"]["count"] == 2
 
 
 def test_a_simulated_operation_times_out(sim):

@@ -45,12 +45,13 @@ class Names(kp.workloads.UniqueIds):
         return f"{get(server.host, server.port, timeout=1)}/{self._unique()}"
 
 
-def test_servers_have_their_names_and_variables(web):
+def test_servers_have_their_names_and_variables(cluster, web):
     assert [get(server.host, server.port) for server in web.servers] == ["web-0", "web-1"]
     assert web.server("web-1.web:8080").exec("/testpod", "env", "POD_NAME", "ORDINAL", "PRICE").stdout.split() == [
         "web-1", "1", "$$(POD_NAME)"]
     assert web.where(lambda server: get(server.host, server.port) == "web-1")() is web.servers[1]
-    assert web.where(lambda server: get(server.host, server.forward(81).port))() is None
+    with cluster.faults.inject("kill", web.servers[0]):
+        assert web.where(lambda server: get(server.host, server.port) == "web-0")() is None
     assert web.where(lambda server: server.exec("/testpod", "false"))() is None
 
 
@@ -108,7 +109,8 @@ def test_a_run_knows_its_servers_and_keeps_their_logs(cluster, web, tmp_path):
     answers = [event for event in run.history if event["type"] == "ok"]
     assert answers and all(event["value"].startswith(run.server_of(event["process"]) + "/") for event in answers)
     assert [what for _, what in run.faults] == ["start-kill web-1", "stop-kill web-1"]
-    assert run.check(lambda history: kp.Verdict(False, "process 4 erred")).explanation == "process 4 (on web-1) erred"
+    verdict = run.check(lambda history: kp.Verdict(False, "process 4 erred"))
+    assert verdict.valid is False and verdict.explanation == "process 4 (on web-1) erred"
     run.save(tmp_path)
     assert "kubeproof: killed the server" in (tmp_path / "logs/web-1.log").read_text()
 

@@ -210,7 +210,9 @@ def test_a_broken_implementation_fails(cluster, kind, bug, words):
 @pytest.mark.parametrize("kind", [Register, Counter, Set, Queue, Lock])
 def test_there_is_no_verdict_without_a_successful_write(cluster, kind, bug):
     workload = kind(bug)
-    verdict = workload.check(run_of(cluster, workload).history)
+    run = run_of(cluster, workload)
+    assert run.check().valid is None
+    verdict = workload.check(run.history)
     assert verdict.valid is None and " succeeded, so the history proves nothing" in verdict.explanation, verdict
 
 

@@ -1,0 +1,184 @@
+"""A check that could not have failed never passes. Each case is a test of a session in another process."""
+import json
+import subprocess
+import sys
+import textwrap
+
+import pytest
+
+import kubeproof as kp
+
+PREAMBLE = '''
+import copy, pickle
+import pytest
+import kubeproof as kp
+
+pytestmark = pytest.mark.kubeproof(nodes=1, members=1)
+POD = "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: c, image: kubeproof/testpod}]}}"
+STALE = [{"type": kind, "process": 0, "f": f, "value": value} for f, value in (("write", 1), ("read", 2))
+         for kind in ("invoke", "ok")]
+
+def bind(cluster, role, kind="Group", name="developers"):
+    cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "payments"}})
+    cluster.apply({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "RoleBinding",
+                   "metadata": {"name": role, "namespace": "payments"}, "subjects": [{"kind": kind, "name": name}],
+                   "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": role}})
+    return cluster.as_user("dev", groups=["developers"])
+
+def denied(call, *arguments):
+    with pytest.raises(kp.Forbidden):
+        call(*arguments)
+
+def start_pod(cluster):
+    cluster.apply(POD)
+    return cluster.wait_for("pod/web")
+
+class Forgetful(kp.workloads.Set):
+    def client(self, cluster, number): return cluster
+    def add(self, cluster, value): cluster.sleep(0.1)
+    def read(self, cluster): return []
+
+class Unchecked(kp.Workload):
+    def client(self, cluster, number): return cluster
+    def operations(self, random, client): return [kp.Op("wait")] * 3
+    def invoke(self, cluster, op): cluster.sleep(0.1)
+
+def lossy(cluster):
+    return cluster.run(Forgetful(), seconds=1, patience=0)
+
+def idle(cluster):
+    return cluster.run("register", seconds=1, nemesis="kill:every=1h")
+
+def outage():
+    return kp.Experiment("outage", recover_within=1).probe(
+        "it exists", "pod/web", expect="self.metadata.name == 'web'").fault("delete-pods", "pod/web", at=1)
+
+@pytest.fixture
+def lost(cluster):
+    return lossy(cluster)
+'''
+
+PASS, FAIL, NONE = "pass", "fail", "inconclusive"
+# The body of a test, its outcome, and words of its message.
+CASES = [
+    ('bind(cluster, "view"); denied(cluster.as_user("dev", groups=["developer"]).list, "secrets", "payments")',
+     NONE, "no binding names the group developer"),
+    ('bind(cluster, "view", "User", "ann"); denied(cluster.as_user("anne").list, "secrets", "payments")',
+     NONE, "no binding names the user anne"),
+    ('denied(bind(cluster, "admin").list, "secrets", "payment")', NONE, "namespaces/payment does not exist"),
+    ('denied(bind(cluster, "admin").watch("secrets", "payment").next)', NONE, "payment"),
+    ('assert not bind(cluster, "admin").can("list", "secrets")', NONE, "allowed in the namespace payments"),
+    ('denied(bind(cluster, "view").get, "secret", "typo", "payments")', NONE, "secrets/typo in the namespace payments"),
+    ('denied(bind(cluster, "view").request, "GET", "/api/v1/namespaces/payments/secrest")', NONE, "no resource"),
+    ('assert not bind(cluster, "view").can("get", "/metrcis")', NONE, "no path /metrcis"),
+    ('denied(bind(cluster, "veiw").list, "secrets", "payments")', NONE, "grant nothing"),
+    ('denied(cluster.as_user("system:serviceaccount:default:defualt").list, "secrets")',
+     NONE, "serviceaccounts/defualt"),
+    ('bind(cluster, "view").can("list", "secrets")', FAIL, "the result of can(...) is dropped"),
+    ('denied(bind(cluster, "view").list, "secrets", "payments")', PASS, ""),
+    ('denied(bind(cluster, "view").list, "secrets")', PASS, ""),
+    ('denied(bind(cluster, "admin").list, "secrets", "default")', PASS, ""),
+    ('denied(bind(cluster, "view").apply, POD)', PASS, ""),
+    ('denied(cluster.as_user("ann", groups=["system:authenticated"]).list, "secrets")', PASS, ""),
+    ('denied(cluster.as_user().list, "secrets")', PASS, ""),
+    ('start_pod(cluster); denied(cluster.as_user("system:serviceaccount:default:default").delete, "pod/web")',
+     PASS, ""),
+    ('''dev = bind(cluster, "admin")
+        cluster.eventually(lambda: dev.can("list", "pods", namespace="payments"))
+        cluster.delete("rolebinding", "admin", "payments")
+        cluster.eventually(lambda: not dev.can("list", "secrets", namespace="payments"))''', PASS, ""),
+
+    ('cluster.wait_gone("namespace", "paymnets")', NONE, "nothing shows that namespaces/paymnets ever existed"),
+    ('start_pod(cluster); cluster.wait_gone("pod/web", namespace="kube-system")', NONE, "ever existed"),
+    ('start_pod(cluster); cluster.delete("po", "web", grace=0); cluster.sleep(5); cluster.wait_gone("pod/web")',
+     PASS, ""),
+    ('assert cluster.list("pods", "paymnets") == []', NONE, "the namespace paymnets"),
+    ('assert cluster.list("pods", "payments") == []; bind(cluster, "view")', PASS, ""),
+    ('cluster.eventually(lambda: not cluster.list("pods", labels={"app": "wbe"}))', NONE, "has the label app=wbe"),
+    ('''cluster.apply(POD.replace("name: web", "name: web, labels: {app: web}"))
+        cluster.delete("pod/web", grace=0)
+        assert not cluster.list("pods", labels="app=web,tier!=db")''', PASS, ""),
+    ('cluster.always(lambda: False, during=0)', FAIL, "during"),
+    ('start_pod(cluster); cluster.always(lambda: all(pod.node for pod in cluster.list("pods", labels="app=wbe")))',
+     NONE, "there have been no pods in default app=wbe"),
+    ('cluster.eventually(lambda: all(pod.node for pod in cluster.list("pods")), within=1)', FAIL, "had no element"),
+    ('start_pod(cluster); cluster.always(lambda: all(pod.node for pod in cluster.list("pods")), during=0.1)', PASS, ""),
+    ('assert start_pod(cluster).at("status.containerStatuses.0.restartCont", 0) == 0',
+     NONE, "did you mean restartCount"),
+    ('assert not start_pod(cluster).at("spec.containers.securityContext")', NONE, "an index must follow"),
+    ('''pod = pickle.loads(pickle.dumps(copy.deepcopy(start_pod(cluster))))
+        assert not pod.at("metadata.labels.a.b/c") and not pod.at("spec.containers.3.securityContext.privileged")
+        assert not pod.at("spec.podCIDRs.5") and not cluster.get("node/node-1").at("spec.podCIDRs.5")''', PASS, ""),
+    ('with pytest.raises(kp.ApiError): cluster.create(POD.replace("image", "imaeg"))', NONE, "accepts any refusal"),
+    ('with pytest.raises(kp.ApiError, match="imaeg"): cluster.create(POD.replace("image", "imaeg"))', PASS, ""),
+
+    ('cluster.faults.lose_node("node-1"); cluster.sleep(5)', NONE, "lose_node(...) at test_it.py:"),
+    ('cluster.faults.inject("kill", start_pod(cluster))', NONE, "never entered"),
+    ('cluster.faults.partition("pod/a", "pod/b")', NONE, "never entered"),
+    ('kept = cluster.faults.broken("store-0")', NONE, "never entered"),
+    ('cluster.faults.record("failover")', NONE, "never entered"),
+    ('cluster.traffic("service/web:80")', NONE, "never entered"),
+    ('with kp.simulate(store_only=True) as own: own.faults.broken("store-0")', NONE, "never entered"),
+    ('own = kp.simulate(store_only=True); own.faults.broken("store-0"); own.close()', NONE, "never entered"),
+    ('cluster.faults.broken("store-0"); assert cluster.nodes == 7', FAIL, "assert"),
+    ('with cluster.faults.inject("kill", start_pod(cluster)): cluster.sleep(1)', PASS, ""),
+    ('cluster.faults.isolate(start_pod(cluster)); cluster.sleep(1)', NONE, "partition had no effect"),
+    ('cluster.faults.kill(start_pod(cluster)); cluster.sleep(1)', PASS, ""),
+    ('cluster.faults.begin("fail-sync:one"); cluster.faults.end("fail-sync")', NONE, "fail-sync had no effect"),
+    ('kp.nemesis.kill("leader")', FAIL, "the result of kill(...) is dropped"),
+
+    ('lossy(cluster)', FAIL, "did not assert"),
+    ('print(lossy(cluster).check().line)', FAIL, "did not assert"),
+    ('if not lossy(cluster).check().valid: print("lost")', FAIL, "did not assert"),
+    ('lossy(cluster); cluster.run("register", seconds=1, rate=200).assert_valid()', FAIL, "did not assert"),
+    ('run = lossy(cluster); run.assert_valid(lambda history: True); run.check()', FAIL, "did not assert"),
+    ('request.getfixturevalue("lost")', FAIL, "did not assert"),
+    ('request.getfixturevalue("lost").assert_invalid("lost")', PASS, ""),
+    ('run = lossy(cluster); print(run.check()); run.assert_invalid()', PASS, ""),
+    ('assert lossy(cluster).check().valid is False', PASS, ""),
+    ('assert not lossy(cluster)', PASS, ""),
+    ('cluster.run("register", seconds=1, rate=200)', PASS, ""),
+    ('idle(cluster)', NONE, "never took effect"),
+    ('assert not idle(cluster).check()', NONE, "never took effect"),
+    ('assert not idle(cluster).check().valid', NONE, "never took effect"),
+    ('assert kp.check(idle(cluster).history, model="cas-register")', NONE, "never took effect"),
+    ('assert idle(cluster).check().valid is None', PASS, ""),
+    ('assert idle(cluster).check(require_evidence=False)', PASS, ""),
+    ('cluster.run(Unchecked(), seconds=1)', NONE, "its workload has no checker"),
+    ('kp.check(STALE, model="register")', FAIL, "did not assert"),
+    ('assert kp.check(STALE, lambda history: not kp.check(history, model="register"))', PASS, ""),
+    ('start_pod(cluster); outage()', NONE, "its experiment did not run"),
+    ('start_pod(cluster); outage().run(cluster)', FAIL, "did not assert"),
+    ('start_pod(cluster); assert outage().run(cluster).outcome == "fail"', PASS, ""),
+]
+
+
+@pytest.fixture(scope="module")
+def results(tmp_path_factory):
+    directory = tmp_path_factory.mktemp("session")
+    tests = [f"def test_{number}(cluster, request):\n{textwrap.indent(textwrap.dedent(' ' * 8 + body), '    ')}\n"
+             for number, (body, _, _) in enumerate(CASES)]
+    (directory / "test_it.py").write_text("\n".join([PREAMBLE, *tests]))
+    subprocess.run([sys.executable, "-m", "pytest", "-q", "--tb=line", "--kubeproof-report=out"], cwd=directory,
+                   check=False, timeout=600)
+    return {each["id"]: each for each in json.loads((directory / "out/results.json").read_bytes())["results"]}
+
+
+@pytest.mark.parametrize("number", range(len(CASES)))
+def test_the_outcome_follows_the_evidence(results, number):
+    body, outcome, words = CASES[number]
+    result = results[f"python/test-it/test-{number}"]
+    assert result["outcome"] == outcome and words in result["message"], f"{body}: {result['message']}"
+
+
+def test_a_script_learns_of_a_dropped_fault_when_its_cluster_closes():
+    script = "import kubeproof as kp\nwith kp.simulate(store_only=True) as cluster: cluster.faults.broken('store-0')"
+    done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=False, timeout=60)
+    assert done.returncode == 1 and "NoVerdict: broken(...)" in done.stderr, done.stderr
+
+
+def test_a_bad_result_is_false_in_a_condition():
+    pod = kp.Object(status={"conditions": [{"type": "Ready", "status": "False"}, {"type": "Up", "status": "True"}]})
+    assert pod.condition("Up") and not pod.condition("Ready") and pod.condition("Ready") == "False"
+    assert kp.Response(204, "", "") and not kp.Response(503, "unavailable", "text/plain")
+    assert kp.commands.run_command(["true"]) and not kp.commands.run_command(["false"], check=False)
