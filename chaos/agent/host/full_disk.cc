@@ -36,7 +36,7 @@ Result<Fd> OpenUnnamed(const Fd& folder, const std::string& path) {
 
 bool WouldFillMachine(const Fd& folder, int64_t bytes) {
   struct statfs disk {};
-  if (fstatfs(folder.get(), &disk) != 0) return false;
+  if (fstatfs(folder.get(), &disk) != 0) return true;
   // A loop device is a file of limited size.
   if (struct stat file{}; fstat(folder.get(), &file) == 0 && major(file.st_dev) == LOOP_MAJOR) return false;
   const int64_t free = static_cast<int64_t>(disk.f_bavail) * disk.f_bsize;

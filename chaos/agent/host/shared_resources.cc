@@ -8,8 +8,8 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <optional>
 
+#include "chaos/agent/host/file_system.h"
 #include "chaos/agent/host/full_disk.h"
 #include "chaos/agent/host/processes.h"
 #include "reference/base/strings.h"
@@ -25,27 +25,24 @@ constexpr uint64_t kEvictionPercent = 15;              // the kubelet's default 
 constexpr int64_t kLimitedMemoryDivisor = 10;
 constexpr char kHowToForce[] = "; give a smaller size, or add `force: true`";
 
-std::optional<struct statvfs> FileSystemOf(const Fd& folder) {
-  struct statvfs system {};
-  return fstatvfs(folder.get(), &system) == 0 ? std::optional(system) : std::nullopt;
-}
-
-// An overlay has a device number of its own, but reports the dimensions of the file system below it.
+// A disk that cannot be identified counts as the node's.
 bool IsOnDiskOfNode(int pid, const Fd& folder) {
-  const auto disk = FileSystemOf(folder);
-  const auto is_same = [&](int other, const char* path) {
-    const auto opened = OpenFolderOf(other, path);
-    const auto system = opened.ok() ? FileSystemOf(*opened) : std::nullopt;
-    return system && system->f_blocks == disk->f_blocks && system->f_files == disk->f_files;
+  const Result<FileSystem> volume = FileSystemOf(folder);
+  const auto may_share = [&](int other, const char* path) {
+    const Result<Fd> opened = OpenFolderOf(other, path);
+    if (opened.status().code() == Code::kNotFound && std::string_view(path) != "/") return false;
+    const Result<FileSystem> system = opened.ok() ? FileSystemOf(*opened) : opened.status();
+    return !system.ok() || MayShareSpace(*volume, *system);
   };
-  return disk && (is_same(pid, "/") || is_same(ProcessOfNode(), "/") || is_same(ProcessOfNode(), "/var/lib/kubelet"));
+  return !volume.ok() || may_share(pid, "/") || may_share(ProcessOfNode(), "/") ||
+         may_share(ProcessOfNode(), "/var/lib/kubelet");
 }
 
 bool WouldCauseDiskPressure(const Fault& fault, int pid, const Fd& folder) {
-  const auto disk = FileSystemOf(folder);
-  if (!disk || !IsOnDiskOfNode(pid, folder)) return false;
-  const uint64_t blocks = static_cast<uint64_t>(fault.size) / disk->f_frsize;
-  return fault.size == 0 || blocks + disk->f_blocks * kEvictionPercent / 100 > disk->f_bavail;
+  if (!IsOnDiskOfNode(pid, folder)) return false;
+  struct statvfs disk {};
+  if (fault.size == 0 || fstatvfs(folder.get(), &disk) != 0) return true;
+  return static_cast<uint64_t>(fault.size) / disk.f_frsize + disk.f_blocks * kEvictionPercent / 100 > disk.f_bavail;
 }
 
 int64_t AvailableMemory() {
