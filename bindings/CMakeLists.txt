@@ -74,6 +74,7 @@ kp_script_test(conform/whole-role cli/conform/survey_test.py CASES BUSY PEERS TI
 kp_script_test(remote/sample cli/remote/sweep_test.py BUSY COST 60 ARGUMENTS --kubeproof ${KP_PROGRAM} --sample 1)
 kp_script_test(remote/sweep cli/remote/sweep_test.py CASES BUSY PEERS TIMEOUT 7200 ARGUMENTS --kubeproof ${KP_PROGRAM} --sanitized)
 kp_script_test(experiments cli/chaos/chaos_test.py TIMEOUT 900 COST 230)
+kp_script_test(experiments/consent cli/chaos/consent_test.py)
 kp_script_test(experiments/power-cut cli/chaos/power_cut_test.py ALONE)
 kp_script_test(experiments/schedule cli/chaos/schedule_test.py BUSY)
 kp_script_test(experiments/install cli/chaos/agent_install_test.py BUSY)

@@ -76,7 +76,7 @@ const STORED_WORDS = {
   "warning": [": failed for ", "had no effect", "could not be evaluated", "was not injected", "did not go as planned",
     "waiting for ", "still terminating: "],
   "steadyState": ["the steady state holds"],
-  "cleanUp": ["nothing is left of", "still terminating: ", "left behind: "],
+  "cleanUp": ["nothing is left of", "the faults are reverted", "still terminating: ", "left behind: "],
   "operations": [" operations"],
   "unknownOutcome": ["with an unknown outcome"],
   "p99": [", p99 "],

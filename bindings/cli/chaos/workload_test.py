@@ -35,7 +35,8 @@ class Workloads(ChaosCase):
     def deploy(self, name: str, kind: str = "deployments", pod: Any = (), **spec: Any) -> None:
         labels = {"part": name}
         pod = {"terminationGracePeriodSeconds": 0, "containers": [{"name": "a", "image": "a:1"}], **dict(pod)}
-        self.admin.call(APPS + kind, {"metadata": {"name": name}, "spec": {
+        metadata = {"name": name, "annotations": {"chaos.kubeproof/scratch-volumes": "/"}}
+        self.admin.call(APPS + kind, {"metadata": metadata, "spec": {
             "selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}, **spec}})
         field = "numberAvailable" if kind == "daemonsets" else "availableReplicas"
         self.assertTrue(wait_until(
@@ -160,7 +161,7 @@ class Workloads(ChaosCase):
         self.deploy("unknown", replicas=3, pod={"containers": [{"name": "a", "image": "a", "volumeMounts": mounts}],
                                                 "volumes": [{"name": name, "emptyDir": {}} for name in "ab"]})
         run = ["run", "pod-loss", "--target=deploy/unknown", "--allow-disruptive"]
-        self.assertIn("in the volumes a (/bitnami/redis/data). If that", self.expect(2, *run))
+        self.assertIn("in the volumes a (/bitnami/redis/data), b (/tmp; its size is unknown). If", self.expect(2, *run))
         target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "unknown"}
         path = self.write("scale", steadyState=[{"name": "a", "path": "/readyz"}], faults=[
             {"fault": "change-object", "object": target, "patch": {"spec": {"replicas": 1}}, "for": "1s"}])
@@ -174,6 +175,8 @@ class Workloads(ChaosCase):
                 del deployment["metadata"]["annotations"]["chaos.kubeproof/scratch-volumes"]
             self.admin.call(APPS + "deployments/unknown", deployment, method="PUT")
         annotate("a")
+        self.assertIn("in the volumes b (/tmp; its size is unknown). If", self.expect(2, *run))
+        annotate("a,b")
         self.assertIn("delete-pods unknown-", self.expect(0, *run))
         annotate(None)
         self.assertIn("may destroy all data", self.expect(2, *run))
@@ -198,9 +201,9 @@ class Workloads(ChaosCase):
             path = self.write("patch", steadyState=[{"name": "a", "path": "/readyz"}], faults=[fault], **more)
             return self.expect(code, "run", path, "--allow-disruptive")
         for spec in {"replicas": 0}, {"ordinals": {"start": 3}}:
-            self.assertIn("a (whenScaled: Delete)", run(2, "apps/v1", "StatefulSet", "claims", {"spec": spec}))
-        self.assertIn("shop/bare", run(2, "v1", "Pod", "bare", {"spec": {"activeDeadlineSeconds": 1}}))
-        self.assertIn("shop/daemon-", run(2, "v1", "Node", "node-1", {"metadata": {"labels": {"a": "b"}}}))
+            self.assertIn("has whenScaled: Delete", run(2, "apps/v1", "StatefulSet", "claims", {"spec": spec}))
+        self.assertIn("is not known", run(2, "v1", "Pod", "bare", {"spec": {"activeDeadlineSeconds": 1}}))
+        self.assertIn("is not known", run(2, "v1", "Node", "node-1", {"metadata": {"labels": {"a": "b"}}}))
         harmless = "apps/v1", "DaemonSet", "daemon", {"spec": {"minReadySeconds": 1}}
         run(0, *harmless)
         adopter = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "own"}, "spec": {
@@ -226,17 +229,17 @@ class Workloads(ChaosCase):
         self.admin.call(CORE + "secrets", {"metadata": {"name": "patched"}, "stringData": {"a": "old"}})
         self.admin.call(CORE + "services", {"metadata": {"name": "patched"}, "spec": {"ports": [{"port": 80}]}})
         owner = {"apiVersion": "v1", "kind": "ConfigMap", "name": "gone", "uid": "1"}
-        for kind, patch, code in (("Secret", {"stringData": {"a": "new", "b": "added"}}, 0),
-                                  ("Service", {"spec": {"type": "NodePort"}}, 0),
-                                  ("Secret", {"immutable": True}, 2),
-                                  ("Secret", {"metadata": {"ownerReferences": [owner]}}, 2)):
+        for kind, patch, code, *flags in (("Secret", {"stringData": {"a": "new", "b": "added"}}, 0),
+                                          ("Service", {"spec": {"type": "NodePort"}}, 0, "--allow-data-loss"),
+                                          ("Secret", {"immutable": True}, 2),
+                                          ("Secret", {"metadata": {"ownerReferences": [owner]}}, 2)):
             with self.subTest(patch=patch):
                 path = f"{CORE}{kind.lower()}s/patched"
                 before = self.admin.call(path)
                 fault = {"fault": "change-object", "object": {"apiVersion": "v1", "kind": kind, "name": "patched"},
                          "patch": patch, "for": "100ms"}
                 file = self.write("patch", steadyState=[{"name": "a", "path": "/readyz"}], faults=[fault])
-                self.expect(code, "run", file, "--allow-disruptive")
+                self.expect(code, "run", file, "--allow-disruptive", *flags)
                 self.assertEqual({**self.admin.call(path), "metadata": None}, {**before, "metadata": None})
 
     def test_an_audit_takes_no_pod_away_if_a_new_one_lacks_its_secret(self) -> None:

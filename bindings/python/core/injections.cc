@@ -1,6 +1,7 @@
 // Any fault that an experiment can have, held for as long as a test wants it.
 #include "bindings/python/core/held_cluster.h"
 #include "bindings/python/core/method.h"
+#include "chaos/experiments/runner/forecast/harm_forecast.h"
 #include "chaos/experiments/runner/forecast/object_forecast.h"
 #include "chaos/experiments/runner/held_fault.h"
 #include "chaos/experiments/runner/plan/fault_support.h"
@@ -78,7 +79,9 @@ api::Value CheckInjection(Session&, const HeldCluster& held, const api::Value& s
 
 api::Value MakeInjection(Session& session, int64_t number, const HeldCluster& held, const api::Value& source,
                          uint64_t seed) {
-  session.Keep(number, std::make_shared<Injection>(held, RoutedExperiment(source, *held), seed));
+  const chaos::Experiment experiment = RoutedExperiment(source, *held);
+  Must(chaos::CheckDataLoss(experiment, held->cluster()));  // a fault of the API passes no other check
+  session.Keep(number, std::make_shared<Injection>(held, experiment, seed));
   return nullptr;
 }
 

@@ -34,6 +34,7 @@ class Injector:
     def __init__(self, cluster: Deploying):
         self._cluster = cluster
         self.listener: Optional[Callable[[str], None]] = None  # is called with a description of each fault
+        self.allow_data_loss = False  # on your own cluster, the consent to faults that may destroy data
         self._recorder: Optional[Callable[[str, bool], None]] = None  # of a run
         self._random = Random(cluster._seed)
         self._open: dict[Injection, tuple[str, Optional[Tally]]] = {}
@@ -95,10 +96,12 @@ class Injector:
 
     @must_be_entered
     @contextmanager
-    def lose_node(self, node: str) -> Iterator[None]:
+    def lose_node(self, node: str, *, limit: float = 600) -> Iterator[None]:
         """Takes a node away while the block runs: it stops reporting, and nothing reaches its pods.
 
-        A node with real containers is cut off from the network. A simulated one is stopped.
+        A node with real containers is cut off from the network. A simulated one is stopped. The fault ends after
+        `limit` seconds at the latest. Pods are evicted after five minutes, so on your own cluster a node with data in
+        its pods needs a lower limit, or `cluster.faults.allow_data_loss = True`.
 
         >>> with cluster.faults.lose_node("node-1"): ...
 
@@ -110,11 +113,11 @@ class Injector:
         stops_kubelet = simulated or self._cluster.backend == "process"
         with ExitStack() as held:
             if not simulated:
-                partition = self._prepare("partition", f"node/{name}", {})
+                partition = self._prepare("partition", f"node/{name}", {}, limit=limit)
                 partition.needs_effect = not stops_kubelet  # the node is lost even if nobody calls its pods
                 held.enter_context(self._holding(partition))
             if stops_kubelet:
-                held.enter_context(self.inject("kill", f"kubelet-{name}"))
+                held.enter_context(self.inject("kill", f"kubelet-{name}", limit=limit))
             yield
 
     @must_be_entered
@@ -193,6 +196,7 @@ class Injector:
         probe = {"path": "/version"} if cluster.has("apiserver") else {"key": "kubeproof"}
         spec = {"namespace": cluster.namespace, "settle": "0s", "faults": [entry],
                 "steadyState": [{"name": "the cluster answers", **probe, "mayFailFor": entry["for"]}]}
+        spec["allowDataLoss"] = self.allow_data_loss
         if fault == "delete-object" and "object" in entry:
             if cluster.backend == "remote":  # its runner would create the object first, and delete it at the end
                 raise UnsupportedFault("on your own cluster, delete-object only deletes the objects of an experiment; "

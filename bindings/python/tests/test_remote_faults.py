@@ -40,6 +40,17 @@ def test_delete_object_is_refused_before_anything_is_deleted(remote):
     assert remote.get("configmap", "kept")
 
 
+def test_a_fault_that_may_destroy_data_needs_consent(remote, monkeypatch):
+    remote.create({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "bare"},
+                   "spec": {"terminationGracePeriodSeconds": 0, "containers": [{"name": "a", "image": remote.image}]}})
+    with pytest.raises(kp.Error, match="no controller would replace.*allow_data_loss"):
+        with remote.faults.inject("delete-pods", "pod/bare"):
+            pytest.fail("the block must not run")
+    monkeypatch.setattr(remote.faults, "allow_data_loss", True)
+    with remote.faults.inject("delete-pods", "pod/bare"):
+        remote.eventually(lambda: "bare" not in [pod.name for pod in remote.list("pods")])
+
+
 def test_a_nemesis_works_through_the_runner(remote):
     class Looking(kp.Workload):
         def client(self, cluster, number):

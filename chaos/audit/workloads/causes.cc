@@ -164,7 +164,7 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
   if (observed.measured.failed == 0 && !NeedsRealWork(check)) return {};
   // The pods are back, and the traffic that reads their data still fails.
   const bool had_data =
-      std::ranges::any_of(observed.pods_before, [](const Value& pod) { return !VolumesWithData(pod, {}).empty(); }) ||
+      std::ranges::any_of(observed.pods_before, [](const Value& pod) { return !VolumesForData(pod, {}).empty(); }) ||
       weaknesses.contains(kDataInPods);
   const bool reads_data = !observed.request || !observed.request->is_query;
   if (check == Check::kRollout && weaknesses.contains(kRolloutSharesVolume) && observed.IsLasting())

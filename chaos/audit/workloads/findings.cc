@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "chaos/audit/workloads/advice.h"
+#include "chaos/experiments/runner/stored_data.h"
 
 namespace kp::chaos::audit {
 namespace {
@@ -65,6 +66,11 @@ reports::Findings FindingsOf(const CheckResult& result, const Subject& subject) 
     findings.back().rule = "unexplained-failure";
     findings.back().cause = seen.result;
     findings.back().evidence.emplace_back("None of the causes that the audit knows explains this.");
+  }
+  for (reports::Finding lost : result.observed.run.findings) {
+    lost.check = seen.check;
+    lost.result = seen.result;
+    if (lost.rule == kDataLostRule) findings.push_back(lost);
   }
   // A user who accepts the loss of some requests has not accepted a lasting outage.
   const auto is_lasting = [](Weakness cause) {

@@ -125,7 +125,7 @@ Weakness CauseOfKill(const Target& target, Duration work) {
 
 bool KeepsDataInPods(const Target& target) {
   return std::ranges::any_of(target.pods,
-                             [&](const Value& pod) { return !VolumesWithData(pod, {target.object}).empty(); });
+                             [&](const Value& pod) { return !VolumesForData(pod, target.object).empty(); });
 }
 
 std::set<Weakness> WeaknessesOf(const Subject& subject) {

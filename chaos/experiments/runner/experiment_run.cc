@@ -24,6 +24,7 @@
 #include "chaos/experiments/runner/probes/experiment_load.h"
 #include "chaos/experiments/runner/probes/recovery.h"
 #include "chaos/experiments/runner/probes/steady_state.h"
+#include "chaos/experiments/runner/stored_data.h"
 #include "chaos/hunt/operators/world.h"
 #include "fixtures/injection/faults/fault_port.h"
 #include "reference/base/strings.h"
@@ -147,6 +148,8 @@ class Runner {
     if (Status started = StartPrograms(); !started.ok()) return started;
     if (Status started = steady_.Start(); !started.ok()) return started;
     if (Status holds = AwaitSteadyState(); !holds.ok()) return holds;
+    // Whoever holds the faults may delete objects meanwhile, and so may an upgrade.
+    if (!options_.is_released && !experiment_.faults.empty()) stored_.Note();
     const auto baselines = traffic_.Start(run_.number, options_.reach.variable);
     if (!baselines.ok()) return baselines.status();
     for (const std::string& line : *baselines) Say(line);
@@ -430,6 +433,7 @@ class Runner {
     const std::string returned = "the steady state held again after " + RoundedText(result_.recovery.value_or(0s));
     claim_.Needs(result_.recovery.has_value(), returned, "the recovery was not observed");
     if (load_) JudgeLoad();
+    if (!is_stopped_) Weigh(stored_.Compare());
     if (cluster_.Has("simulated-runtime") && !experiment_.objects.empty()) claim_.Limit("containers were simulated");
   }
 
@@ -456,7 +460,7 @@ class Runner {
     }
     if (!result_.left_behind.empty()) return Say("left behind: " + result_.left_behind, false);
     const std::vector<std::string> left = AwaitDeletion(experiment_, cluster_, is_stopped_ ? 500ms : 45s);
-    Say(left.empty() ? "nothing is left of the experiment" : "still terminating: " + Join(left, ", "));
+    Say(left.empty() ? stored_.ClosingWords() : "still terminating: " + Join(left, ", "));
   }
 
   const Experiment& experiment_;
@@ -477,6 +481,7 @@ class Runner {
   std::vector<std::unique_ptr<FaultCourse>> courses_;
   ExperimentPrograms programs_{experiment_.programs, options_.program_kubeconfig};
   ExperimentTraffic traffic_;
+  StoredData stored_{experiment_, cluster_};
   runtime::Timer limit_;
   bool is_stopped_ = false;
   reports::Claim claim_{"the steady state holds under the faults, and returns after them"};

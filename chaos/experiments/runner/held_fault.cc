@@ -15,8 +15,7 @@ Result<Experiment> ParseHeldFault(const api::Value& source, fixtures::Backend ba
   return experiment;
 }
 
-Status CheckHeldFault(Experiment experiment, fixtures::Cluster& cluster) {
-  experiment.allows_data_loss = true;  // a test that deletes a pod checks the data itself
+Status CheckHeldFault(const Experiment& experiment, fixtures::Cluster& cluster) {
   const PlannedBreak& plan = experiment.faults.front();
   if (plan.trigger) return {Code::kInvalidArgument, "`when` is for experiments; a test waits for the event itself"};
   if (plan.process && IsComponentBreak(*plan.process, cluster.backend())) {

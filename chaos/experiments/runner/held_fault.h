@@ -11,7 +11,7 @@ namespace kp::chaos {
 // Parses an experiment that has exactly one fault.
 Result<Experiment> ParseHeldFault(const api::Value& source, fixtures::Backend backend);
 // Returns an error if a test cannot hold the experiment's fault in this cluster. It is not for faults of the API.
-Status CheckHeldFault(Experiment experiment, fixtures::Cluster& cluster);
+Status CheckHeldFault(const Experiment& experiment, fixtures::Cluster& cluster);
 
 // Destroying a fault of processes ends all faults of processes, so it must be kept until all have ended.
 class HeldFault {

@@ -8,7 +8,8 @@
 #include "chaos/experiments/runner/faults/experiment_journal.h"
 #include "chaos/experiments/runner/faults/object_faults.h"
 #include "chaos/experiments/runner/faults/victims.h"
-#include "chaos/experiments/runner/forecast/harm_forecast.h"
+#include "chaos/experiments/runner/forecast/patch_effects.h"
+#include "chaos/experiments/runner/stored_data.h"
 #include "reference/api/schema.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -32,6 +33,9 @@ class RightsBuilder {
     Allow({client::kConfigMaps, ns, "", ""}, {"create"});
     Allow(JournalOf(run, ns), {"get", "list", "delete"});
     Allow(HistoryRef(ns), {"get", "patch"});
+    // Secrets are not compared, because whoever may list them can read them.
+    for (const std::string& each : NamespacesOf(experiment_))
+      Allow({client::kPersistentVolumeClaims, each, "", ""}, {"list"});
     for (const Value& object : experiment_.objects) {
       if (Status allowed = AllowOwn(object); !allowed.ok()) return allowed;
     }
@@ -90,7 +94,21 @@ class RightsBuilder {
           name +
           " would need permission to grant RBAC permissions: create it in advance, and remove it from spec.objects");
     }
+    // The guard against data loss looks for what a workload would adopt.
+    if (object["spec"].Has("template") && !experiment_.allows_data_loss) {
+      Allow({object["kind"].AsString() == "Deployment" ? client::kReplicaSets : client::kPods,
+             std::string(object["metadata"]["namespace"].AsString("default")), "", ""},
+            {"list"});
+    }
     return AllowOn(object, {"get", "create", "patch", "delete"});
+  }
+
+  // The guard against data loss reads the pods that a fault endangers, and their workloads.
+  void AllowReadingPods(const std::string& ns) {
+    if (experiment_.allows_data_loss) return;
+    Allow({client::kPods, ns, "", ""}, {"list"});
+    for (const char* plural : {"daemonsets", "deployments", "replicasets", "statefulsets"})
+      Allow({{"apps", "v1", plural}, ns, "", ""}, {"get"});
   }
 
   void AllowListingPods(const Value& place) {
@@ -134,6 +152,7 @@ class RightsBuilder {
     if (fault.node) {
       Allow(fault.node->on_nodes ? kNodes : ObjectRef{client::kPods, fault.node->ns, "", ""}, {"list"});
       if (MayExhaustNodes(*fault.node)) Allow({client::kPods, "", "", ""}, {"list"});
+      AllowReadingPods(fault.node->on_nodes || MayExhaustNodes(*fault.node) ? "" : fault.node->ns);
       if (fault.node->peers) Allow(fault.node->peers->Collection(), {"list"});
       if (fault.node->peers && !fault.node->peers->are_nodes)
         Allow({client::kServices, fault.node->peers->ns, "", ""}, {"list"});
@@ -147,18 +166,12 @@ class RightsBuilder {
 
   Status AllowObjectFault(const ObjectFault& fault) {
     using enum FaultKind;
-    // The guard against data loss reads the pods that may be replaced, and their workloads.
-    const bool patches_node = fault.object["kind"].AsString() == "Node";
-    const bool replaces_by_patch = fault.kind == kRestartWorkload || PatchMayReplacePods(fault);
-    const std::string ns = patches_node || fault.on_nodes() ? ""
+    const std::string ns = fault.on_nodes() ? ""
                            : fault.of_one() ? std::string(fault.object["metadata"]["namespace"].AsString("default"))
                                             : fault.ns;
+    const bool replaces_by_patch = fault.kind == kRestartWorkload || PatchReplacesPods(fault);
     if (replaces_by_patch) Allow({client::kPods, ns, "", ""}, {"list"});
-    if (!experiment_.allows_data_loss &&
-        (replaces_by_patch || fault.kind == kDeletePods || fault.kind == kEvictPods || EmptiesNodes(fault))) {
-      for (const char* plural : {"daemonsets", "deployments", "replicasets", "statefulsets"})
-        Allow({{"apps", "v1", plural}, ns, "", ""}, {"get"});
-    }
+    if (replaces_by_patch || EmptiesNodes(fault) || (!fault.of_one() && !fault.on_nodes())) AllowReadingPods(ns);
     if (fault.kind == kChangeObject || fault.kind == kRestartWorkload) return AllowOn(fault.object, {"get", "patch"});
     if (fault.kind == kDeleteObject) return Status::Ok();  // one of the experiment's own
     const ObjectRef all = fault.on_nodes() ? kNodes : ObjectRef{client::kPods, fault.ns, "", ""};

@@ -174,7 +174,7 @@ def single_stateful_pod(cluster: Cluster) -> None:
         first = f"{namespace}.yaml"
         cluster.kubeproof("chaos", "init", "statefulset/web", "-n", namespace, "--output", first)
         for words in [first], ["pod-loss", "--target=statefulset/web"]:
-            done = cluster.kubeproof("chaos", "run", *words, "-n", namespace, "--allow-disruptive")
+            done = cluster.kubeproof("chaos", "run", *words, "-n", namespace, "--allow-disruptive", "--allow-data-loss")
             assert done.returncode == 1 and "\nFAIL: a pod is available" in done.stdout, done.stdout
 
 

@@ -40,7 +40,8 @@ class Team:
         state = {"name": "the pod exists", "object": {"apiVersion": "v1", "kind": "Pod", "name": "web"}}
         (self.member.scratch / "team.json").write_text(json.dumps({
             "apiVersion": "chaos.kubeproof/v1", "kind": "Experiment", "metadata": {"name": "team"},
-            "spec": {"namespace": self.own, "steadyState": [state], "faults": faults, "settle": "1s"}}))
+            "spec": {"namespace": self.own, "steadyState": [state], "faults": faults, "settle": "1s",
+                     "allowDataLoss": True}}))
         return self.member.kubeproof("chaos", action, "team.json", *(["--allow-disruptive"] * (action == "run")))
 
     def outcome_of(self, name: str, task: Json) -> str:

@@ -131,9 +131,9 @@ def check_guarded_data(cluster: Cluster) -> None:
                                  "command": ["sh", "-c", "head -c 3000000 /dev/urandom > /tmp/a; exec sleep 3600"]}
         cluster.apply(namespace, manifest)
         victim.first_pods = wait_until("the pod is ready", victim.ready_pods)
-        spec = {"namespace": namespace, "faults": [{"fault": "delete-pods"} | PODS]}
+        spec = {"namespace": namespace, "faults": [{"fault": "delete-pods"} | PODS], "allowDataLoss": False}
         path = write_experiment(cluster, spec)
-        wait_until("the plan warns", lambda: "may destroy all data" in cluster.kubeproof("chaos", "plan", path).stdout,
+        wait_until("the plan warns", lambda: "volumes files (/tmp);" in cluster.kubeproof("chaos", "plan", path).stdout,
                    240, 3)
         with running(cluster, spec) as run:
             run.expect_exit(2)

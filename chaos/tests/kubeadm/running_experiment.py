@@ -14,7 +14,7 @@ from shared_cluster import Cluster, Json, wait_until
 def write_experiment(cluster: Cluster, spec: Json) -> Path:
     """The steady state only requires that the API server returns, because the test makes its own observations."""
     defaults = {"steadyState": [{"name": "the API answers", "path": "/readyz", "mayFailFor": "10m"}],
-                "recoverWithin": "3m", "settle": "1s", "protected": {"namespaces": []}}
+                "recoverWithin": "3m", "settle": "1s", "protected": {"namespaces": []}, "allowDataLoss": True}
     path = Path(tempfile.mkdtemp(dir=cluster.scratch), "experiment.json")
     path.write_text(json.dumps({"apiVersion": "chaos.kubeproof/v1", "kind": "Experiment",
                                 "metadata": {"name": "observed"}, "spec": defaults | spec}))

@@ -19,7 +19,7 @@ def test_upgrade_under_node_loss(cluster: kp.Cluster) -> None:
     manifest = MANIFEST.replace("example/web", image().name)
     cluster.apply(manifest)
     lost = cluster.rollout("deployment/web").pods[0].node
-    with cluster.traffic("service/web:80", rate=20) as seen, cluster.faults.lose_node(lost):
+    with cluster.traffic("service/web:80", rate=20) as seen, cluster.faults.lose_node(lost, limit=290):
         cluster.eventually(lambda: seen.failures > 0, what="a request to the lost node")
         cluster.apply(manifest.replace('value: "1"', 'value: "2"'))
         upgraded = cluster.rollout("deployment/web", within=240).pods

@@ -140,7 +140,7 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
                                 : "when the fault ends, or when the cluster is deleted";
     }
     // The other parts of the plan have reported the errors that matter.
-    if (const auto harm = ForeseeHarm(written, safety, cluster); harm.ok())
+    if (const auto harm = ForeseeHarm(written, experiment, cluster); harm.ok())
       step.notes.insert(step.notes.end(), harm->notes.begin(), harm->notes.end());
     steps.push_back(std::move(step));
   }

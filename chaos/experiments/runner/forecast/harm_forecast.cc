@@ -3,15 +3,14 @@
 #include <algorithm>
 #include <functional>
 #include <set>
+#include <tuple>
 
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/cluster/workload_status.h"
-#include "chaos/experiments/runner/faults/object_faults.h"
-#include "chaos/experiments/runner/forecast/object_forecast.h"
+#include "chaos/experiments/runner/forecast/endangered_pods.h"
+#include "chaos/experiments/runner/forecast/patch_effects.h"
 #include "chaos/experiments/runner/forecast/pod_data.h"
 #include "chaos/hunt/operators/world.h"
-#include "fixtures/backends/awaited_call.h"
-#include "fixtures/backends/node_pods.h"
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
 #include "reference/client/resources.h"
@@ -23,17 +22,6 @@ using api::Value;
 namespace {
 
 constexpr size_t kMostNamedPods = 5;
-
-struct Replacement {
-  std::vector<Value> pods;      // among which the fault chooses
-  size_t at_once = 0;           // the number that it takes without regard to budgets
-  bool deletes_claims = false;  // of a StatefulSet's pods
-};
-
-bool IsOwnedBy(std::string_view kind, const Value& pod) {
-  return std::ranges::any_of(pod["metadata"]["ownerReferences"].items(),
-                             [&](const Value& owner) { return owner["kind"].AsString() == kind; });
-}
 
 bool OwnsPods(const Value& object) {
   const std::string_view kind = object["kind"].AsString();
@@ -74,11 +62,17 @@ Status CheckAdoptsNothing(const Value& object, fixtures::Cluster& cluster) {
   // The pods of a Job have a label that no other pod has.
   if (!OwnsPods(object) || (kind == "Job" && !object["spec"]["manualSelector"].AsBool())) return Status::Ok();
   const auto orphans = [&](const client::Resource& resource, const std::string& selector) {
-    const auto listed = FetchList(cluster, resource, std::string(object["metadata"]["namespace"].AsString("default")),
-                                  {.label_selector = selector});
-    std::vector<Value> found = listed.ok() ? *listed : std::vector<Value>();
-    std::erase_if(found, std::not_fn(IsOrphan));
-    return found;
+    auto listed = FetchList(cluster, resource, std::string(object["metadata"]["namespace"].AsString("default")),
+                            {.label_selector = selector});
+    if (listed.ok()) std::erase_if(*listed, std::not_fn(IsOrphan));
+    return listed;
+  };
+  const auto unknown = [&](const Status& why) {
+    if (why.code() != Code::kPermissionDenied) return why;
+    return Status(Code::kFailedPrecondition, "it is not known whether the " + kind + " " +
+                                                 object["metadata"]["name"].str() +
+                                                 " of spec.objects would adopt your objects (" + why.message() +
+                                                 "); if that is acceptable, add --allow-data-loss");
   };
   const auto refusal = [&](const std::string& noun, const Value& adopted, const std::string& setting) {
     return Status(Code::kFailedPrecondition,
@@ -88,105 +82,54 @@ Status CheckAdoptsNothing(const Value& object, fixtures::Cluster& cluster) {
   };
   const bool owns_sets = kind == "Deployment";
   const auto selected = orphans(owns_sets ? client::kReplicaSets : client::kPods, SelectorOf(object).ToString());
-  if (!selected.empty()) return refusal(owns_sets ? "ReplicaSet" : "pod", selected.front(), "selector");
+  if (!selected.ok()) return unknown(selected.status());
+  if (!selected->empty()) return refusal(owns_sets ? "ReplicaSet" : "pod", selected->front(), "selector");
   if (!object["spec"].Has("persistentVolumeClaimRetentionPolicy")) return Status::Ok();
-  for (const Value& claim : orphans(client::kPersistentVolumeClaims, "")) {
+  const auto claims = orphans(client::kPersistentVolumeClaims, "");
+  if (!claims.ok()) return unknown(claims.status());
+  for (const Value& claim : *claims) {
     if (WouldDeleteClaim(object, claim)) return refusal("PersistentVolumeClaim", claim, "name");
   }
   return Status::Ok();
 }
 
-// Returns what a patch does that its reversal cannot take back, or "".
-std::string LastingEffectOf(const ObjectFault& fault) {
-  const std::string_view kind = fault.object["kind"].AsString();
-  if ((kind == "Secret" || kind == "ConfigMap") && fault.patch["immutable"].AsBool())
-    return "cannot be reverted, because the object would stay immutable";
-  if (kind == "PersistentVolume" && fault.patch["spec"].Has("persistentVolumeReclaimPolicy") &&
-      fault.patch["spec"]["persistentVolumeReclaimPolicy"].AsString() != "Retain") {
-    return "may erase the volume, if it is released";
-  }
-  return fault.patch["metadata"]["ownerReferences"].empty() ? "" : "may make the garbage collector delete the object";
+// An autoscaler among the experiment's objects would do to a user's workload what a patch may not do.
+Status CheckScalesNothing(const Value& object, fixtures::Cluster& cluster) {
+  const Value& target = object["spec"]["scaleTargetRef"];
+  if (target.is_null()) return Status::Ok();
+  const Value metadata =
+      api::Obj({{"name", target["name"]}, {"namespace", object["metadata"]["namespace"].AsString("default")}});
+  const auto ref = World(cluster).RefTo(api::Obj({{"apiVersion", target["apiVersion"].AsString("apps/v1")},
+                                                  {"kind", target["kind"].AsString("Deployment")},
+                                                  {"metadata", metadata}}));
+  if ((ref.ok() ? FetchObject(cluster, *ref).status() : ref.status()).code() == Code::kNotFound) return Status::Ok();
+  return {Code::kFailedPrecondition, "the " + object["kind"].str() + " " + object["metadata"]["name"].str() +
+                                         " of spec.objects would scale your workload " + target["name"].str() +
+                                         "; if that is acceptable, add --allow-data-loss"};
 }
 
-// The experiment's own objects do not exist yet.
-Status CheckIsRevertible(const PlannedBreak& fault, fixtures::Cluster& cluster) {
-  const bool is_patch = fault.object && fault.object->kind == FaultKind::kChangeObject;
-  const std::string effect = is_patch ? LastingEffectOf(*fault.object) : "";
-  if (effect.empty() || World(cluster).Get(fault.object->object).is_null()) return Status::Ok();
-  return {Code::kFailedPrecondition,
-          fault.ToString() + " " + effect + "; if that is acceptable, add --allow-data-loss"};
-}
-
-size_t UnavailableInRollout(const Value& workload, const std::string& kind, size_t pods) {
-  const Value& strategy = workload["spec"][kind == "Deployment" ? "strategy" : "updateStrategy"];
-  if (strategy["type"].AsString() == "Recreate") return pods;
-  const Value& most = strategy["rollingUpdate"]["maxUnavailable"];
-  if (!most.is_string()) return static_cast<size_t>(most.AsInt(1));
-  return pods * static_cast<size_t>(ParseInt(Split(most.AsString(), '%').front()).value_or(0)) / 100;
-}
-
-Result<Replacement> ReplacedByRollout(const ObjectFault& fault, fixtures::Cluster& cluster) {
-  const auto ref = World(cluster).RefTo(fault.object);
-  const auto workload = ref.ok() ? FetchObject(cluster, *ref) : ref.status();
-  if (!workload.ok()) return workload.status();
-  const std::string kind = fault.object["kind"].str();
-  const auto pods =
-      FetchList(cluster, client::kPods, ref->ns, {.label_selector = PodSelectorOf(*workload, kind).ToString()});
-  if (!pods.ok()) return pods.status();
-  return Replacement{*pods, UnavailableInRollout(*workload, kind, pods->size())};
-}
-
-Result<std::vector<Value>> PodsOnNodes(const std::vector<std::string>& nodes, fixtures::Cluster& cluster) {
-  const auto pods = AwaitCall(
-      cluster, [&](client::ObjectDone done) { fixtures::ListPodsOnNodes(cluster.client(), nodes, std::move(done)); });
-  if (!pods.ok()) return pods.status();
-  return std::vector<Value>(pods->items().begin(), pods->items().end());
-}
-
-Result<Replacement> ReplacedByPatch(const ObjectFault& fault, fixtures::Cluster& cluster) {
-  const Value& spec = fault.patch["spec"];
-  const std::string_view kind = fault.object["kind"].AsString();
-  if (kind == "Node") {
-    auto pods = PodsOnNodes({fault.object["metadata"]["name"].str()}, cluster);
-    if (!pods.ok()) return pods.status();
-    // Only the DaemonSet controller removes a pod whose node no longer has its labels.
-    if (!spec.Has("taints")) std::erase_if(*pods, [](const Value& pod) { return !IsOwnedBy("DaemonSet", pod); });
-    return Replacement{*pods};
-  }
-  const auto ref = World(cluster).RefTo(fault.object);
-  const auto object = ref.ok() ? FetchObject(cluster, *ref) : ref.status();
-  if (!object.ok()) return object.status();
-  if (kind == "Pod") return Replacement{{*object}};
-  const auto pods = FetchList(cluster, client::kPods, ref->ns, {.label_selector = SelectorOf(*object).ToString()});
-  if (!pods.ok()) return pods.status();
-  const auto deletes = [](const Value& each) {
-    return each["persistentVolumeClaimRetentionPolicy"]["whenScaled"].AsString() == "Delete";
+// The journal refuses an experiment whose object exists already, so such an object has nothing of the user's.
+bool IsOwnObject(const Value& object, const Experiment& experiment) {
+  const auto identity = [](const Value& each) {
+    return std::tuple(each["apiVersion"].str(), each["kind"].str(), each["metadata"]["name"].str(),
+                      std::string(each["metadata"]["namespace"].AsString("default")));
   };
-  return Replacement{.pods = *pods,
-                     .deletes_claims = (spec.Has("replicas") || spec.Has("ordinals")) &&
-                                       (deletes(spec) || deletes((*object)["spec"]))};
+  return std::ranges::contains(experiment.objects, identity(object), identity);
 }
 
-Result<Replacement> ReplacedBy(const ObjectFault& fault, const Safety& safety, fixtures::Cluster& cluster) {
+// Returns the loss that a fault may cause whichever pods there are, or "".
+std::string InherentLossOf(const PlannedBreak& fault, const Experiment& experiment) {
   using enum FaultKind;
-  if (fault.kind == kRestartWorkload) return ReplacedByRollout(fault, cluster);
-  if (PatchMayReplacePods(fault)) return ReplacedByPatch(fault, cluster);
-  if (fault.kind != kDeletePods && fault.kind != kEvictPods && !EmptiesNodes(fault)) return Replacement();
-  const auto objects = AwaitList(cluster, fault.on_nodes() ? client::ObjectRef{client::kNodes, "", "", ""}
-                                                           : client::ObjectRef{client::kPods, fault.ns, "", ""});
-  const auto candidates = objects.ok() ? CandidatesOf(fault, safety, *objects) : objects.status();
-  if (!candidates.ok()) return candidates.status();
-  if (!fault.on_nodes())
-    return Replacement{*candidates, fault.kind == kDeletePods ? fault.share.Of(candidates->size()) : 0};
-  std::vector<std::string> nodes;
-  for (const Value& node : *candidates) nodes.push_back(node["metadata"]["name"].str());
-  const auto pods = PodsOnNodes(nodes, cluster);
-  if (!pods.ok()) return pods.status();
-  Replacement replacement;
-  for (const Value& pod : *pods) {
-    if (FateOf(pod, fault, safety) == PodFate::kEvicted) replacement.pods.push_back(pod);
-  }
-  return replacement;
+  if (fault.api && (fault.api->kind == kTamperedWrite || fault.api->kind == kTamperedRead))
+    return "makes programs write what they did not intend to, and nothing reverts that";
+  // The other faults that destroy files need `force` instead.
+  if (fault.node && fault.node->fault.kind == kTornWrite)
+    return "loses a part of what is written to " + fault.node->fault.folder + ", and nothing restores that";
+  if (!fault.object || fault.object->kind != kChangeObject || IsOwnObject(fault.object->object, experiment)) return "";
+  const PatchForecast patch = ForeseePatch(*fault.object);
+  return patch.effect == PatchEffect::kUnknown
+             ? "changes " + patch.field + ", and it is not known whether reverting that field undoes its effects"
+             : "";
 }
 
 std::string SomeOf(std::vector<std::string> names) {
@@ -196,47 +139,44 @@ std::string SomeOf(std::vector<std::string> names) {
 }
 
 // The notes of a drain already mention each pod's emptyDir.
-void AddDataNotes(const Replacement& replacement, bool is_drain, fixtures::Cluster& cluster, Harm& harm) {
+void AddLostData(const EndangeredPods& endangered, bool is_drain, fixtures::Cluster& cluster, Harm& harm) {
   PodContexts contexts(cluster);
   std::vector<std::string> pods_with_data;
   std::set<std::string> volumes_with_data;
   std::set<std::string> volumes;
-  bool has_only_memory = false;
-  for (const Value& pod : replacement.pods) {
-    const std::vector<std::string> own = EphemeralVolumesOf(pod);
-    volumes.insert(own.begin(), own.end());
-    std::vector<std::string> with_data = VolumesWithData(pod, contexts.Of(pod));
-    for (const Value& volume : pod["spec"]["volumes"].items()) {
-      if (replacement.deletes_claims && volume.Has("persistentVolumeClaim"))
-        with_data.push_back(volume["name"].str() + " (whenScaled: Delete)");
+  for (const Value& pod : endangered.pods) {
+    const PodContext context = contexts.Of(pod);
+    std::vector<std::string> with_data;
+    if (!endangered.keeps_pods) {
+      std::ranges::copy(EphemeralVolumesOf(pod), std::inserter(volumes, volumes.end()));
+      with_data = VolumesWithData(pod, context);
     }
+    if (HasDataInContainers(pod, context.workload))
+      with_data.push_back(std::string(kOwnFiles) + " (the containers' own files, since there is no persistent volume)");
     volumes_with_data.insert(with_data.begin(), with_data.end());
     if (!with_data.empty()) pods_with_data.push_back(client::KeyOf(pod));
-    has_only_memory |= IsOwnedBy("StatefulSet", pod) && own.empty() && !HasPersistentVolume(pod);
   }
   if (!volumes.empty() && !is_drain)
     harm.notes.push_back("a replaced pod loses the data of its volumes " + SomeOf({volumes.begin(), volumes.end()}));
-  if (has_only_memory && !is_drain)
-    harm.notes.emplace_back("the StatefulSet has no volume, so a replaced pod loses its memory and its files");
   if (pods_with_data.empty()) return;
-  harm.lost_data = "may destroy all data of " + SomeOf(pods_with_data) + " in the volumes " +
-                   SomeOf({volumes_with_data.begin(), volumes_with_data.end()});
-  harm.notes.push_back(harm.lost_data + "; this needs --allow-data-loss, unless the workload's annotation " +
-                       kScratchVolumes + " lists their names");
+  harm.loss = "may destroy all data of " + SomeOf(pods_with_data) + " in the volumes " +
+              SomeOf({volumes_with_data.begin(), volumes_with_data.end()}) + endangered.cause;
+  harm.remedy =
+      std::string("If they are scratch space, list their names in the workload's annotation ") + kScratchVolumes;
 }
 
 // Without the permission to list budgets, there is no note.
-void AddBudgetNotes(const Replacement& replacement, fixtures::Cluster& cluster, Harm& harm) {
-  if (replacement.at_once == 0 || replacement.pods.empty()) return;
+void AddBudgetNotes(const EndangeredPods& endangered, fixtures::Cluster& cluster, Harm& harm) {
+  if (endangered.at_once == 0 || endangered.pods.empty()) return;
   const auto budgets =
-      FetchList(cluster, client::kPodDisruptionBudgets, replacement.pods.front()["metadata"]["namespace"].str());
+      FetchList(cluster, client::kPodDisruptionBudgets, endangered.pods.front()["metadata"]["namespace"].str());
   for (const Value& budget : budgets.ok() ? *budgets : std::vector<Value>()) {
     const auto selector = api::Selector::FromLabelSelector(budget["spec"]["selector"]);
     const auto is_covered = [&](const Value& pod) {
       return selector.ok() && selector->Matches(pod["metadata"]["labels"]);
     };
     const int64_t taken =
-        std::min(std::ranges::count_if(replacement.pods, is_covered), static_cast<int64_t>(replacement.at_once));
+        std::min(std::ranges::count_if(endangered.pods, is_covered), static_cast<int64_t>(endangered.at_once));
     const int64_t allowed = budget["status"]["disruptionsAllowed"].AsInt();
     if (taken <= allowed) continue;
     harm.notes.push_back("exceeds the PodDisruptionBudget " + budget["metadata"]["name"].str() + ": it takes " +
@@ -245,33 +185,41 @@ void AddBudgetNotes(const Replacement& replacement, fixtures::Cluster& cluster, 
   }
 }
 
-}  // namespace
-
-// A field counts unless it is known to leave pods alone.
-bool PatchMayReplacePods(const ObjectFault& fault) {
-  if (fault.kind != FaultKind::kChangeObject) return false;
-  Value spec = fault.patch["spec"];
-  const Value& metadata = fault.patch["metadata"];
-  const std::string_view kind = fault.object["kind"].AsString();
-  if (kind == "Node") return spec.Has("taints") || metadata.Has("labels");
-  if (kind != "Pod" && !OwnsPods(fault.object)) return false;
-  for (const char* harmless : {"minReadySeconds", "progressDeadlineSeconds", "revisionHistoryLimit", "strategy"})
-    spec = spec.Without(harmless);
-  if (spec["paused"].AsBool()) spec = spec.Without("paused");
-  // A controller replaces what it no longer selects, and removes the surplus afterwards.
-  const bool is_selected = kind == "Pod" || kind == "ReplicaSet";
-  return !spec.empty() || metadata.Has("ownerReferences") || (is_selected && metadata.Has("labels"));
+// Returns the loss of the pods that nothing would create again, or "".
+std::string LossOfUnownedPods(const EndangeredPods& endangered) {
+  std::vector<std::string> names;
+  for (const Value& pod : endangered.pods) {
+    if (!endangered.keeps_pods && IsOrphan(pod)) names.push_back(client::KeyOf(pod));
+  }
+  return names.empty() ? "" : "may delete " + SomeOf(names) + ", which no controller would replace" + endangered.cause;
 }
 
-Result<Harm> ForeseeHarm(const PlannedBreak& fault, const Safety& safety, fixtures::Cluster& cluster) {
+Result<Harm> HarmToPods(const PlannedBreak& fault, const Experiment& experiment, fixtures::Cluster& cluster) {
+  const Result<EndangeredPods> endangered = FindEndangeredPods(fault, experiment, cluster);
+  if (endangered.status().code() == Code::kNotFound) return Harm();
+  if (endangered.status().code() == Code::kPermissionDenied) {
+    return Harm{.loss = "may replace pods, whose data is unknown without the permission to read them (" +
+                        endangered.status().message() + ")"};
+  }
+  if (!endangered.ok()) return endangered.status();
   Harm harm;
-  if (!fault.object) return harm;
-  const auto placed = WithHostingNodes(fault, cluster);
-  const auto replacement = placed.ok() ? ReplacedBy(*placed->object, safety, cluster) : placed.status();
-  if (replacement.status().code() == Code::kNotFound) return harm;
-  if (!replacement.ok()) return replacement.status();
-  AddDataNotes(*replacement, fault.object->on_nodes(), cluster, harm);
-  AddBudgetNotes(*replacement, cluster, harm);
+  AddLostData(*endangered, fault.object && fault.object->on_nodes(), cluster, harm);
+  AddBudgetNotes(*endangered, cluster, harm);
+  // With `force`, a drain or a taint has the consent to delete pods without an owner.
+  const bool is_forced = fault.object && fault.object->force;
+  if (harm.loss.empty() && !is_forced) harm.loss = LossOfUnownedPods(*endangered);
+  if (!endangered->lasting_data.empty()) harm = {harm.notes, endangered->lasting_data};
+  return harm;
+}
+
+}  // namespace
+
+Result<Harm> ForeseeHarm(const PlannedBreak& fault, const Experiment& experiment, fixtures::Cluster& cluster) {
+  const std::string inherent = InherentLossOf(fault, experiment);
+  Result<Harm> harm = inherent.empty() ? HarmToPods(fault, experiment, cluster) : Harm{.loss = inherent};
+  if (harm.ok() && !harm->loss.empty() && cluster.backend() == fixtures::Backend::kRemote)
+    harm->notes.push_back(harm->loss + "; this needs --allow-data-loss" + (harm->remedy.empty() ? "" : ". ") +
+                          harm->remedy);
   return harm;
 }
 
@@ -279,24 +227,17 @@ Status CheckDataLoss(const Experiment& experiment, fixtures::Cluster& cluster) {
   if (experiment.allows_data_loss || cluster.backend() != fixtures::Backend::kRemote) return Status::Ok();
   for (const Value& object : experiment.objects) {
     if (Status apart = CheckAdoptsNothing(object, cluster); !apart.ok()) return apart;
+    if (Status apart = CheckScalesNothing(object, cluster); !apart.ok()) return apart;
   }
   for (const PlannedBreak& fault : experiment.faults) {
-    if (Status revertible = CheckIsRevertible(fault, cluster); !revertible.ok()) return revertible;
-    const auto harm = ForeseeHarm(fault, experiment.safety.On(cluster.backend()), cluster);
-    if (harm.status().code() == Code::kPermissionDenied) {
-      // Other faults need the same permissions, so they cannot do what cannot be foreseen.
-      if (!PatchMayReplacePods(*fault.object)) continue;
-      return {Code::kFailedPrecondition, fault.ToString() +
-                                             " may replace pods, and their volumes are unknown without the permission "
-                                             "to list pods; if losing their data is acceptable, add --allow-data-loss"};
-    }
+    const auto harm = ForeseeHarm(fault, experiment, cluster);
     if (!harm.ok()) return harm.status();
-    if (harm->lost_data.empty()) continue;
+    if (harm->loss.empty()) continue;
     return {Code::kFailedPrecondition,
-            fault.ToString() + " " + harm->lost_data +
-                ". If that is acceptable, add --allow-data-loss, or set spec.allowDataLoss. If they are scratch space, "
-                "list their names in the workload's annotation " +
-                kScratchVolumes};
+            fault.ToString() + " " + harm->loss +
+                ". If that is acceptable, add --allow-data-loss, or set spec.allowDataLoss or, in Python, "
+                "cluster.faults.allow_data_loss" +
+                (harm->remedy.empty() ? "" : ". ") + harm->remedy};
   }
   return Status::Ok();
 }

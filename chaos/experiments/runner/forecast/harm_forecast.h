@@ -1,4 +1,5 @@
-// The lasting harm of faults that replace pods: the data that they destroy, and the budgets that they exceed.
+// The lasting harm of faults: the data that they may destroy, and the budgets that they exceed. A fault needs consent
+// unless it is shown to be reversible.
 #pragma once
 
 #include <string>
@@ -10,16 +11,14 @@ namespace kp::chaos {
 
 struct Harm {
   std::vector<std::string> notes;
-  std::string lost_data;  // "may destroy all data of ...", or empty if only scratch space is lost
+  std::string loss;         // "may destroy all data of ...", or empty if the fault is reversible
+  std::string remedy = {};  // a sentence about a way to do without consent, if there is one
 };
 
-// Whether it is a change-object whose patch, or its reversal, can end pods.
-bool PatchMayReplacePods(const ObjectFault& fault);
+// Only reads. Pods that do not exist yet have no data from before the experiment.
+Result<Harm> ForeseeHarm(const PlannedBreak& fault, const Experiment& experiment, fixtures::Cluster& cluster);
 
-// Only reads. A fault whose targets do not exist yet does no known harm.
-Result<Harm> ForeseeHarm(const PlannedBreak& fault, const Safety& safety, fixtures::Cluster& cluster);
-
-// On a user's cluster, refuses an experiment that may destroy data without consent.
+// On a user's cluster, returns kFailedPrecondition for an experiment that may destroy data without consent.
 Status CheckDataLoss(const Experiment& experiment, fixtures::Cluster& cluster);
 
 }  // namespace kp::chaos

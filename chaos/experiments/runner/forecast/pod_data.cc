@@ -52,9 +52,9 @@ Value Named(const Value& list, const Value& name) {
   return {};
 }
 
-bool IsListed(const Value& volume, const Value& object, const char* annotation) {
+bool IsListed(std::string_view volume, const Value& object, const char* annotation) {
   return std::ranges::any_of(Split(object["metadata"]["annotations"][annotation].AsString(), ','),
-                             [&](std::string_view name) { return Trim(name) == volume["name"].AsString(); });
+                             [&](std::string_view name) { return Trim(name) == volume; });
 }
 
 // Otherwise the workload's template says nothing about this pod.
@@ -69,23 +69,24 @@ bool IsOfCurrentTemplate(const Value& pod, const Value& workload) {
   return kind == "Deployment" && status["updatedReplicas"] == status["replicas"];
 }
 
-bool IsScratchSpace(const Value& volume, const Value& pod, const PodContext& context) {
-  if (IsListed(volume, pod, kAutoscalerVolumes) || IsListed(volume, pod, kScratchVolumes) ||
-      IsListed(volume, context.workload, kScratchVolumes)) {
+bool IsDeclaredScratch(const Value& volume, const Value& pod, const Value& workload) {
+  const std::string_view name = volume["name"].AsString();
+  if (IsListed(name, pod, kAutoscalerVolumes) || IsListed(name, pod, kScratchVolumes) ||
+      IsListed(name, workload, kScratchVolumes)) {
     return true;
   }
   // Admission has added it, as for the proxy of a service mesh.
-  if (IsOfCurrentTemplate(pod, context.workload) &&
-      Named(context.workload["spec"]["template"]["spec"]["volumes"], volume["name"]).is_null()) {
-    return true;
-  }
-  return std::ranges::all_of(WritableMountsOf(pod, volume), IsTemporaryDirectory) &&
-         Named(context.usage["volume"], volume["name"])["usedBytes"].AsInt() <= kMostTemporaryBytes;
+  return IsOfCurrentTemplate(pod, workload) &&
+         Named(workload["spec"]["template"]["spec"]["volumes"], volume["name"]).is_null();
 }
 
-std::string Described(const Value& pod, const Value& volume) {
+bool IsTemporary(const Value& volume, const Value& pod) {
+  return std::ranges::all_of(WritableMountsOf(pod, volume), IsTemporaryDirectory);
+}
+
+std::string Described(const Value& pod, const Value& volume, const char* remark = "") {
   const std::string paths = Join(WritableMountsOf(pod, volume), ", ");
-  return IsEphemeral(volume) && !paths.empty() ? volume["name"].str() + " (" + paths + ")" : "";
+  return IsEphemeral(volume) && !paths.empty() ? volume["name"].str() + " (" + paths + remark + ")" : "";
 }
 
 }  // namespace
@@ -97,10 +98,23 @@ std::vector<std::string> EphemeralVolumesOf(const Value& pod) {
   return volumes;
 }
 
-std::vector<std::string> VolumesWithData(const Value& pod, const PodContext& context) {
+std::vector<std::string> VolumesForData(const Value& pod, const Value& workload) {
   std::vector<std::string> volumes;
   for (const Value& volume : pod["spec"]["volumes"].items()) {
-    if (!IsScratchSpace(volume, pod, context)) volumes.push_back(Described(pod, volume));
+    if (!IsDeclaredScratch(volume, pod, workload) && !IsTemporary(volume, pod))
+      volumes.push_back(Described(pod, volume));
+  }
+  std::erase(volumes, "");
+  return volumes;
+}
+
+std::vector<std::string> VolumesWithData(const Value& pod, const PodContext& context) {
+  std::vector<std::string> volumes = VolumesForData(pod, context.workload);
+  for (const Value& volume : pod["spec"]["volumes"].items()) {
+    if (IsDeclaredScratch(volume, pod, context.workload) || !IsTemporary(volume, pod)) continue;
+    const Value used = Named(context.usage["volume"], volume["name"])["usedBytes"];
+    if (!used.is_int()) volumes.push_back(Described(pod, volume, "; its size is unknown"));
+    if (used.AsInt() > kMostTemporaryBytes) volumes.push_back(Described(pod, volume));
   }
   std::erase(volumes, "");
   return volumes;
@@ -109,13 +123,24 @@ std::vector<std::string> VolumesWithData(const Value& pod, const PodContext& con
 bool HasPersistentVolume(const Value& pod) {
   return std::ranges::any_of(pod["spec"]["volumes"].items(), [&](const Value& volume) {
     const bool lasts = volume.Has("persistentVolumeClaim") || volume.Has("hostPath") || volume.Has("nfs");
-    return lasts && !std::ranges::all_of(WritableMountsOf(pod, volume), IsTemporaryDirectory);
+    return lasts && !IsTemporary(volume, pod);
   });
+}
+
+bool HasDataInContainers(const Value& pod, const Value& workload) {
+  const auto may_keep_state = [](const Value& owner) {
+    constexpr std::string_view kInterchangeable[] = {"ReplicaSet", "ReplicationController", "DaemonSet", "Job", "Node"};
+    return owner["controller"].AsBool() && !std::ranges::contains(kInterchangeable, owner["kind"].AsString());
+  };
+  const auto is_claim = [](const Value& volume) { return volume.Has("persistentVolumeClaim"); };
+  return std::ranges::any_of(pod["metadata"]["ownerReferences"].items(), may_keep_state) &&
+         std::ranges::none_of(pod["spec"]["volumes"].items(), is_claim) && !HasPersistentVolume(pod) &&
+         !IsListed(kOwnFiles, pod, kScratchVolumes) && !IsListed(kOwnFiles, workload, kScratchVolumes);
 }
 
 PodContext PodContexts::Of(const Value& pod) {
   PodContext context;
-  if (EphemeralVolumesOf(pod).empty()) return context;
+  if (EphemeralVolumesOf(pod).empty() && !HasDataInContainers(pod, {})) return context;
   const api::PodView view(pod);
   context.workload = ControllerOf(pod);
   // A ReplicaSet gets its Deployment's annotations, but keeps them when they are removed there.
@@ -123,7 +148,8 @@ PodContext PodContexts::Of(const Value& pod) {
     context.workload =
         context.workload.With({"metadata", "annotations"}, ControllerOf(context.workload)["metadata"]["annotations"]);
   }
-  const bool needs_usage = !view.NodeName().empty() && VolumesWithData(pod, context).empty();
+  const bool needs_usage =
+      !view.NodeName().empty() && VolumesWithData(pod, context) != VolumesForData(pod, context.workload);
   if (!needs_usage) return context;
   const Value& summary = Read("/api/v1/nodes/" + std::string(view.NodeName()) + "/proxy/stats/summary");
   for (const Value& each : summary["pods"].items()) {

@@ -43,12 +43,24 @@ TEST(PodData, IsInTheVolumeOfASidecarButNotOfAnInitContainer) {
               ElementsAre("v (/data)"));
 }
 
-TEST(PodData, IsInATemporaryDirectoryOnlyIfTheKubeletShowsMuchOfIt) {
+TEST(PodData, IsInATemporaryDirectoryUnlessTheKubeletShowsLittleOfIt) {
   for (const char* path : {"/tmp", "/tmp/", "/var/run/app", "/var/cache/nginx", "/dev/shm"}) {
-    EXPECT_THAT(VolumesWithData(PodWith(path), {}), IsEmpty()) << path;
+    EXPECT_THAT(VolumesForData(PodWith(path), {}), IsEmpty()) << path;
+    EXPECT_THAT(VolumesWithData(PodWith(path), {}), ElementsAre(testing::HasSubstr("its size is unknown"))) << path;
     EXPECT_THAT(VolumesWithData(PodWith(path), {.usage = Yaml("volume: [{name: v, usedBytes: 8192}]")}), IsEmpty());
     EXPECT_EQ(VolumesWithData(PodWith(path), {.usage = Yaml("volume: [{name: v, usedBytes: 9000000}]")}).size(), 1);
   }
+}
+
+TEST(PodData, IsInTheContainersUnlessThePodHasAClaimOrIsInterchangeable) {
+  const auto owned = [](const Value& pod, const std::string& kind) {
+    return pod.With({"metadata", "ownerReferences"}, Yaml("[{controller: true, kind: " + kind + "}]"));
+  };
+  const Value pod = PodWith("/etc/app", "configMap: {}");
+  EXPECT_TRUE(HasDataInContainers(owned(pod, "StatefulSet"), {}));
+  EXPECT_TRUE(HasDataInContainers(owned(pod, "Database"), {}));
+  EXPECT_FALSE(HasDataInContainers(owned(pod, "ReplicaSet"), {}));
+  EXPECT_FALSE(HasDataInContainers(owned(PodWith("/data", "persistentVolumeClaim: {}"), "StatefulSet"), {}));
 }
 
 TEST(PodData, IsNotInAVolumeThatAnAnnotationLists) {

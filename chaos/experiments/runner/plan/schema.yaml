@@ -252,7 +252,7 @@ properties:
       allowDataLoss:
         type: boolean
         description: >-
-          If true, faults may replace pods whose emptyDir volumes may have data. The flag --allow-data-loss
+          If true, faults may run that are not shown to be reversible. The flag --allow-data-loss
           has the same effect.
       steadyState:
         type: array

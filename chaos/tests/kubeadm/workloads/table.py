@@ -166,7 +166,7 @@ OF_STATES = {
         [workload("StatefulSet", "web", 2, {"containers": [server("--start-time=3s")]}), budget("web"), client(),
          resource("v1", "Service", "web", selector={"statefulset.kubernetes.io/pod-name": "web-1"},
                   ports=[{"port": PORT}])],
-        fails({"pod-loss": "slow-failover"}), "--checks=pod-loss", target="statefulset/web"),
+        fails({"pod-loss": "slow-failover"}), "--checks=pod-loss --allow-data-loss", target="statefulset/web"),
     "ready-too-early": fragile([*web(server("--warm-time=6s", readinessProbe=probe(httpGet=http_get("/dependency")))),
                                 client()], {"pod-loss": "ready-too-early"}),
 }
