@@ -31,6 +31,7 @@ kp_test(chaos/mutants BACKGROUND COMMAND ${KP_PYTHON} -m unittest discover -s ${
 kp_script_test(hunt/kubernetes hunt/kubernetes/hunt_test.py TIMEOUT 900 COST 120)
 kp_script_test(hunt/kubernetes/real-containers hunt/kubernetes/real_containers_test.py BUSY PEERS TIMEOUT 3600)
 kp_script_test(hunt/operator hunt/operators/hunt_operator_test.py TIMEOUT 900 COST 240)
+kp_script_test(hunt/operator/confinement hunt/operators/hunt_confinement_test.py)
 kp_script_test(hunt/operator/changes hunt/operators/hunt_changes_test.py TIMEOUT 900 COST 140)
 kp_script_test(hunt/operator/shipped hunt/operators/hunt_shipped_test.py CASES PEERS TIMEOUT 1500)
 kp_script_test(hunt/operator/life hunt/operators/hunt_life_test.py CASES PEERS TIMEOUT 3600)

@@ -82,7 +82,8 @@ class FileAuditRun {
     options.plan.paths = files_.paths;
     options.plan.deployment.ns = command_.ground.ns;
     options.life.scratch = scratch_->path();
-    options.plan.building = {{scratch_->path(), UserCache("charts"), files_.is_offline},
+    options.plan.building = {{scratch_->path(), UserCache("charts"), files_.is_offline || command_.plan,
+                              command_.plan && !files_.is_offline},
                              options.life.control_plane.release,
                              files_.jobs > 0 ? files_.jobs : Cores()};
     if (!command_.plan) {  // a dry run installs no release

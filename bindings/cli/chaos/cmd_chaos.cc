@@ -24,6 +24,7 @@
 #include "chaos/experiments/runner/plan/experiment_library.h"
 #include "chaos/experiments/runner/plan/fault_support.h"
 #include "fixtures/options/command_table.h"
+#include "fixtures/options/stock_release.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"
@@ -333,6 +334,7 @@ int RunChaos(int argc, char** argv) {
     return action == "convert" ? PrintConverted(names[0], flags->targets)
                                : PrintSchedule(names[0], flags->targets, flags->schedule, flags->trial.ground);
   }
+  if (action == "plan") OnMissingRelease(MissingRelease::kAssume);
   const Result<fixtures::StockOptions> stock = flags->trial.ground.stock_flags.Resolve();
   if (!stock.ok()) return Complain("chaos", stock.status().message(), kEnvironment);
   flags->trial.ground.stock = *stock;

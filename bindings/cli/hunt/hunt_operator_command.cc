@@ -12,7 +12,9 @@
 #include "bindings/cli/hunt/saved_findings.h"
 #include "bindings/cli/hunt/search_command.h"
 #include "bindings/cli/hunt/stand_in_images.h"
+#include "chaos/agent/host/host_names.h"
 #include "chaos/hunt/operators/oracles/signature.h"
+#include "chaos/hunt/operators/process/socket_redirect.h"
 #include "chaos/hunt/operators/search/earlier_ledger.h"
 #include "fixtures/injection/faults/fault_table.h"
 #include "reference/base/strings.h"
@@ -117,6 +119,19 @@ Status CheckLog(const std::string& path) {
                                                             : Status(Code::kInvalidArgument, "cannot write " + path);
 }
 
+// Returns null if no host is allowed.
+Result<std::unique_ptr<operators::HostRelay>> StartRelay(operators::HuntedOperator& hunted) {
+  if (hunted.allowed_hosts.empty()) return std::unique_ptr<operators::HostRelay>();
+  if (!operators::SocketRedirect::IsPossible())
+    return Status(Code::kUnavailable, "this machine does not let the hunt redirect the operator's sockets");
+  for (operators::AllowedHost& host : hunted.allowed_hosts) {
+    const Result<std::vector<std::string>> addresses = chaos::AddressesOfHost(host.name);
+    if (!addresses.ok()) return Status(Code::kNotFound, "cannot resolve " + host.name);
+    host.addresses = *addresses;
+  }
+  return operators::HostRelay::Start(hunted.program, hunted.allowed_hosts);
+}
+
 int ListFaults() {
   for (const chaos::FaultInfo& info : FaultsIn(fixtures::Scope::kRequest)) {
     std::printf("%-14s %s%s\n", std::string(info.name).c_str(), info.Has(fixtures::kLasts) ? "" : "a write ",
@@ -209,6 +224,8 @@ int RunHuntOperatorWith(const HuntOperatorHooks& hooks, int argc, char** argv) {
   if (!images.ok())
     return Complain("hunt", images.status().message(),
                     images.status().code() == Code::kInvalidArgument ? kUsage : kEnvironment);
+  const Result<std::unique_ptr<operators::HostRelay>> relay = StartRelay(hunted);
+  if (!relay.ok()) return Complain("hunt", "--allow-host: " + relay.status().message(), kEnvironment);
   SearchStart start{wanted.out};
   if (!wanted.IsReplay()) start = {wanted.out, kUsualHuntDirectory, wanted.time, SettingsOf(wanted), wanted.resume};
   start.migration = operators::MigrateSentences;

@@ -4,6 +4,7 @@
 
 #include "bindings/cli/hunt/stand_in_images.h"
 #include "fixtures/injection/faults/fault_table.h"
+#include "fixtures/user/environment/user_network.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
 
@@ -68,6 +69,8 @@ void AddFlags(Flags& flags, HuntOperatorFlags& wanted) {
   flags.Text("answers", &wanted.answers);
   flags.Text("accept", &wanted.accept);
   flags.Boolean("confine", &hunted.is_confined);
+  flags.List("allow-host", &wanted.allowed_hosts);
+  flags.List("pass-env", &hunted.passed_variables);
   flags.Boolean("real-containers", &hunted.has_real_containers);
   flags.List("image-store", &hunted.image_stores);
   flags.Integer("jobs", &wanted.hunt.jobs);
@@ -103,6 +106,22 @@ Status ParseShard(const std::string& text, operators::OperatorHunt& hunt) {
   return Status::Ok();
 }
 
+Status ParseSurroundings(HuntOperatorFlags& wanted) {
+  operators::HuntedOperator& hunted = wanted.hunt.hunted;
+  if (!hunted.is_confined && !wanted.allowed_hosts.empty())
+    return Wrong("--allow-host cannot be used with --confine=false, which allows all hosts");
+  for (const std::string& text : wanted.allowed_hosts) {
+    const auto host = operators::AllowedHost::Parse(text);
+    if (!host.ok()) return Wrong("--allow-host: " + host.status().message());
+    hunted.allowed_hosts.push_back(*host);
+  }
+  for (const std::string& name : hunted.passed_variables) {
+    if (name.contains('=')) return Wrong("--pass-env takes the names of variables, without their values");
+    if (Variable(name.c_str()).empty()) return Wrong("--pass-env: the variable " + name + " is not set");
+  }
+  return Status::Ok();
+}
+
 Status ParseFaults(HuntOperatorFlags& wanted) {
   for (const std::string& name : wanted.only) {
     const fixtures::FaultInfo* known = FindFault(name, fixtures::Scope::kRequest);
@@ -135,6 +154,8 @@ Status ParseHuntOperatorFlags(int argc, char** argv, HuntOperatorFlags& wanted) 
   if (!patience.ok() || *patience <= Duration(0)) return Wrong("--patience must be a duration, such as 20s");
   hunt.hunted.patience = *patience;
   if (Status faults = ParseFaults(wanted); !faults.ok()) return faults;
+  if (Status surroundings = ParseSurroundings(wanted); !surroundings.ok()) return surroundings;
+  wanted.install.may_download = !wanted.dry_run;
   if (wanted.IsReplay() || wanted.changes.is_explicit())
     hunt.selection = wanted.plan == "none" ? operators::Selection::kSteps : operators::Selection::kTrials;
   if (flags.Given("ready")) {

@@ -26,6 +26,7 @@ struct HuntOperatorFlags {
   std::string answers;
   std::string pod_rules;
   std::vector<std::string> stand_ins;
+  std::vector<std::string> allowed_hosts;
   std::string accept;
   HuntDuration duration{.seconds = 120};
   int seed = 1;

@@ -151,8 +151,9 @@ Status ReadEarlierRelease(const HuntOperatorFlags& wanted, operators::HuntedOper
   }
   if (wanted.old_install.empty()) return Status::Ok();
   if (!hunted.release.shipped) return BadInput("--old-install needs --install");
-  const auto shipped = operators::ReadShippedOperator(
-      {wanted.old_install, wanted.install.values, wanted.install.workload, earlier.command.front()});
+  const auto shipped =
+      operators::ReadShippedOperator({wanted.old_install, wanted.install.values, wanted.install.workload,
+                                      earlier.command.front(), wanted.install.may_download});
   if (!shipped.ok()) return {shipped.status().code(), "--old-install: " + shipped.status().message()};
   earlier.shipped = *shipped;
   return Status::Ok();

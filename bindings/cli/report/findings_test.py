@@ -105,6 +105,15 @@ class Findings(unittest.TestCase):
     def test_a_dry_run_needs_no_release_of_kubernetes(self):
         self.assertIn("install", self.kubeproof(0, *FAILING["audit"], "--kubernetes", "./missing", "--dry-run"))
 
+    def test_a_plan_installs_no_release_of_kubernetes(self):
+        with tempfile.TemporaryDirectory() as home:
+            run = subprocess.run([PROGRAM, "chaos", "plan", "pod-loss", "--backend=process", "--kubernetes=1.35"],
+                                 env={"PATH": home, "HOME": home, "KUBEPROOF_KUBERNETES_MIRROR": "off"},
+                                 capture_output=True, text=True, timeout=60, check=False)
+            self.assertEqual(run.returncode, 0, run.stderr)
+            self.assertIn("the run would install it", run.stderr)
+            self.assertEqual(list(Path(home).iterdir()), [])
+
     def test_a_dry_run_prints_json_and_leaves_nothing(self):
         home = self.directory / "home"
         home.mkdir()

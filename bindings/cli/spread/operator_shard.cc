@@ -6,12 +6,15 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <utility>
 
 #include "bindings/cli/hunt/hunt_operator_command.h"
 #include "chaos/hunt/operators/process/socket_redirect.h"
 #include "chaos/spread/merged_operator_hunt.h"
 #include "chaos/spread/operator_inputs.h"
 #include "chaos/spread/shard_job.h"
+#include "fixtures/backends/cluster/await.h"
+#include "fixtures/user/environment/user_network.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/base/mutant.h"
 #include "reference/base/sha.h"
@@ -67,7 +70,27 @@ Result<std::string> AddProgram(const std::vector<std::string>& command, containe
   return path;
 }
 
-Status ReadLayer(const std::string& directory, HuntOperatorFlags& wanted) {
+// A restricted pod cannot create a network namespace, so the Job's NetworkPolicy has to confine the operator. Every
+// pod can reach its cluster's API server unless a policy is enforced, which can take a moment after its start.
+Status CheckIsIsolated(const std::string& api_server) {
+  constexpr int kAttempts = 20;
+  constexpr Duration kTimeout = 3s;
+  runtime::posix::PosixEnv env({.name = "shard"});
+  for (int attempt = 0; attempt < kAttempts && !api_server.empty(); ++attempt) {
+    const auto dialed = fixtures::Await<Result<std::unique_ptr<runtime::Stream>>>(
+        env, 2 * kTimeout, [&](auto done) { env.network().Dial(api_server, kTimeout, std::move(done)); });
+    if (dialed && !dialed->ok()) return Status::Ok();
+    env.RunFor(500ms);
+  }
+  return {Code::kUnavailable,
+          "the network plugin is not shown to enforce the NetworkPolicy of the pods, so the operator was not started. "
+          "If it may use the cluster's network, add --confine=false"};
+}
+
+Status ReadLayer(const std::string& directory, const std::string& api_server, HuntOperatorFlags& wanted) {
+  if (std::exchange(wanted.hunt.hunted.is_confined, false)) {
+    if (Status isolated = CheckIsIsolated(api_server); !isolated.ok()) return isolated;
+  }
   const Result<std::string> text = ReadFile(directory + kInputsFile);
   const WallTime now = runtime::posix::PosixEnv({.name = "shard"}).Wall();
   Result<operators::OperatorHunt> hunt =
@@ -78,6 +101,13 @@ Status ReadLayer(const std::string& directory, HuntOperatorFlags& wanted) {
   if (hunt->jobs == 0 && operators::SocketRedirect::IsPossible()) hunt->jobs = kRunsInPod;
   wanted.hunt = std::move(*hunt);
   return Status::Ok();
+}
+
+// Returns "" outside of a pod.
+std::string OuterApiServer() {
+  const std::string host = Variable("KUBERNETES_SERVICE_HOST");
+  const std::string port = Variable("KUBERNETES_SERVICE_PORT");
+  return host.empty() || port.empty() ? "" : (host.contains(':') ? "[" + host + "]" : host) + ":" + port;
 }
 
 // A kubelet sets these even with enableServiceLinks: false, and they name the API server of the pod's own cluster.
@@ -119,6 +149,7 @@ bool HasOperatorLayer(const std::string& directory, const std::string& digest) {
 }
 
 int RunOperatorShard(const OperatorShard& shard) {
+  const std::string api_server = OuterApiServer();
   ForgetOuterCluster();
   std::vector<std::string> words = shard.command;
   if (words.size() > 1 && words[0] == "--mutant") SetActiveMutant(words[1]);
@@ -132,7 +163,7 @@ int RunOperatorShard(const OperatorShard& shard) {
   const auto summarize = [](const search::Campaign& campaign, const Status& status) {
     (void)campaign.directory().Save(spread::kShardSummaryFile, spread::SummaryOfShard(campaign, status.message()));
   };
-  return RunHuntOperatorWith({std::bind_front(ReadLayer, shard.directory), summarize},
+  return RunHuntOperatorWith({std::bind_front(ReadLayer, shard.directory, api_server), summarize},
                              static_cast<int>(arguments.size()), arguments.data());
 }
 

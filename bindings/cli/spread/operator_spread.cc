@@ -20,8 +20,8 @@ namespace {
 
 Status CheckForPods(const HuntOperatorFlags& hunt) {
   const std::tuple<bool, const char*, const char*> refusals[] = {
-      {hunt.hunt.hunted.is_confined, "--confine",
-       "a restricted pod cannot create a network namespace. The pods get a NetworkPolicy that denies all traffic"},
+      {!hunt.allowed_hosts.empty(), "--allow-host", "the pods get a NetworkPolicy that denies all traffic"},
+      {!hunt.hunt.hunted.passed_variables.empty(), "--pass-env", "set the variables in the operator's manifests"},
       {hunt.hunt.hunted.has_real_containers, "--real-containers", "a restricted pod cannot run containers"},
       {!hunt.stand_ins.empty(), "--stand-in", "a restricted pod cannot run containers"},
       {hunt.stock.given(), "--kubernetes", "the pods have only the bundled control plane"},

@@ -7,6 +7,7 @@ import json
 import os
 import shlex
 import signal
+import socket
 import subprocess
 import sys
 import tarfile
@@ -41,6 +42,7 @@ class FakeCluster(ThreadingHTTPServer):
         self.pods: list[Json] = []
         self.logs: dict[str, bytes] = {}
         self.policy: Json = {}
+        self.enforces_policies = True
         self.image = Path("image.tar")
 
     def run_pod(self, words: list[str]) -> bytes:
@@ -52,8 +54,13 @@ class FakeCluster(ThreadingHTTPServer):
                     manifest, = json.load(image.extractfile("manifest.json") or sys.exit())
                     with tarfile.open(fileobj=image.extractfile(manifest["Layers"][-1])) as layer:
                         layer.extractall(root)
-            return subprocess.check_output([program, "shard", *words], cwd=root,
-                                           env={**os.environ, "KUBERNETES_SERVICE_HOST": "127.0.0.1"})
+            with socket.socket() as api_server:  # as the pod sees it
+                api_server.bind(("127.0.0.1", 0))
+                if not self.enforces_policies:
+                    api_server.listen(64)
+                host, port = api_server.getsockname()
+                environment = {**os.environ, "KUBERNETES_SERVICE_HOST": host, "KUBERNETES_SERVICE_PORT": str(port)}
+                return subprocess.check_output([program, "shard", *words], cwd=root, env=environment)
 
     def run_job(self, job: Json) -> None:
         """The pods of an operator take longer than a client waits for a response, so they run in the background."""
@@ -293,14 +300,19 @@ class Operator(OnFakeCluster):
                              *self.on("ok"), "--", "./manager", "absent", "--on", "--parallel=x")
         self.assertRegex(output, "in the pods: .*exit")
 
+    def test_the_operator_does_not_start_if_the_policy_is_not_enforced(self) -> None:
+        on = self.on("ok")
+        self.cluster.enforces_policies = False
+        self.assertIn("add --confine=false", self.hunt(3, "sound", *on))
+
     def test_a_pod_refuses_the_inputs_of_another_hunt(self) -> None:
         (self.directory / "inputs.json").write_text("{}")
         self.assertIn("other inputs", self.expect(2, "shard", "--operator=.", "--operator-digest=00", "--", "hunt"))
 
     def test_refuses_what_a_pod_cannot_do(self) -> None:
         on = "--on=missing", "--pod-image=hunt:1", "--load=true"
-        for flag in ("--confine", "--real-containers", "--kubernetes=1.34.3", "--resume", "--shard=1/2",
-                     "--plan=crash@1.1", "--log=log"):
+        for flag in ("--allow-host=localhost:1", "--pass-env=PATH", "--real-containers", "--kubernetes=1.34.3",
+                     "--resume", "--shard=1/2", "--plan=crash@1.1", "--log=log"):
             with self.subTest(flag):
                 self.assertIn(f"{flag.partition('=')[0]} cannot be used with --on", self.hunt(2, "sound", *on, flag))
         (self.directory / "script").write_text("#!/bin/sh\n")

@@ -238,6 +238,7 @@ class Flux(Repository):
                            spec={"url": url})
         self.write("shop.yaml", repository, helm_release("shop", ("HelmRepository", "charts"), "1.0.0"))
         self.refuses(self.audit(".", "--offline"), 4, "could not be audited")
+        self.refuses(self.audit(".", "--dry-run"), 0, "--dry-run forbids fetching charts")
         self.assertEqual(requests, [])
         for _ in range(2):
             self.assertIn("at shop.yaml:", self.expect(self.audit(".", "--only=drain", "--explore=0s"), BLOCKED).output)

@@ -22,7 +22,7 @@ class HuntFeatures(unittest.TestCase):
         self.out = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="kp-hunt-features-")))
 
     def hunt(self, expected, variant, *flags):
-        done = subprocess.run([program, "hunt", "operator", "--confine", "--patience=6s", f"--out={self.out}",
+        done = subprocess.run([program, "hunt", "operator", "--patience=6s", f"--out={self.out}",
                                "--install=widget/install.yaml", "--samples=widget/widget.yaml", *flags, "--",
                                sys.executable, "-B", "widget_operator.py", variant],
                               cwd=PROJECT, capture_output=True, text=True, check=False, timeout=900)

@@ -36,7 +36,7 @@ class HuntLife(unittest.TestCase):
         return done.stdout + done.stderr
 
     def hunt(self, expected, variant, *flags):
-        return self.kubeproof(expected, "hunt", "operator", "--confine", "--patience=8s", "--out=out", *flags, "--",
+        return self.kubeproof(expected, "hunt", "operator", "--patience=8s", "--out=out", *flags, "--",
                               *operator(variant))
 
     def stored(self, name):
@@ -77,7 +77,7 @@ class HuntLife(unittest.TestCase):
     def test_a_hunt_whose_trials_end_alike_stops(self):
         # Only the six processes of the runs without faults work.
         script = 'for n in 1 2 3 4 5 6; do mkdir "started-$n" 2> /dev/null && exec "$@"; done; exec sleep 600'
-        said = self.kubeproof(4, "hunt", "operator", "--confine", "--patience=8s", f"{SAMPLE}:spec.replicas",
+        said = self.kubeproof(4, "hunt", "operator", "--patience=8s", f"{SAMPLE}:spec.replicas",
                               "--only=crash,lost-answer", "--duration=10m", "--", "sh", "-c", script, "sh",
                               *operator("sound"))
         self.assertIn("its first 6 trials ended alike; give the operator more time with --patience", said)
@@ -142,7 +142,7 @@ class HuntLife(unittest.TestCase):
             subprocess.run(["chown", "-R", "4321:4321", self.project], check=True)
             user = ["setpriv", "--reuid=4321", "--regid=4321", "--clear-groups", "env", f"HOME={self.project}",
                     f"XDG_CACHE_HOME={self.project}/cache", "PATH=/usr/bin:/bin", "./kubeproof"]
-        done = subprocess.run([*(user or [program]), "hunt", "operator", "--confine", "--stand-in=db=./db", SAMPLE,
+        done = subprocess.run([*(user or [program]), "hunt", "operator", "--stand-in=db=./db", SAMPLE,
                                "--plan=none", "--", "python3", "-B", "gadget_operator.py", "sound"],
                               cwd=self.project, capture_output=True, text=True, check=False, timeout=900)
         self.assertEqual(done.returncode, 4, done.stdout + done.stderr)

@@ -4,7 +4,6 @@
 import json
 import os
 import shlex
-import socket
 import subprocess
 import sys
 import tempfile
@@ -34,7 +33,7 @@ class HuntShipped(unittest.TestCase):
         return done.stdout + done.stderr
 
     def hunt(self, expected, variant, *flags):
-        return self.kubeproof(expected, "--confine", "--patience=6s", *flags, "--", *operator(variant))
+        return self.kubeproof(expected, "--patience=6s", *flags, "--", *operator(variant))
 
     def file(self, name, text):
         (self.out / name).write_text(text, encoding="utf-8")
@@ -50,7 +49,7 @@ class HuntShipped(unittest.TestCase):
         self.assertFalse(Path("/vault-settings").exists())
 
     def test_work_after_a_pause_is_not_blamed_on_the_next_step(self):
-        said = self.kubeproof(0, "--confine", "--scenario=small.yaml", "--plan=crash@1.create-statefulsets", "--",
+        said = self.kubeproof(0, "--scenario=small.yaml", "--plan=crash@1.create-statefulsets", "--",
                               *operator("dawdles"))
         self.assertRegex(said, r"small.yaml: healthy, with \d+ writes, 1 of 1 pod ready")
 
@@ -93,17 +92,10 @@ class HuntShipped(unittest.TestCase):
     def test_real_containers_give_their_own_answers(self):
         vault = {"apiVersion": "samples.kubeproof.dev/v1", "kind": "Vault", "metadata": {"name": "real"},
                  "spec": {"storage": "1Gi", "image": "kubeproof/testpod"}}
-        self.kubeproof(0, "--confine", "--real-containers", "--nodes=1", "--install=dist/install.yaml",
+        self.kubeproof(0, "--real-containers", "--nodes=1", "--install=dist/install.yaml",
                        f"--objects={self.file('real.json', json.dumps(vault))}", "--plan=crash@1.create-services",
                        "--", *operator("asks"))
         self.assertIn("answers: real real-0", (self.out / "operator.log").read_text(encoding="utf-8"))
-
-    def test_only_a_confined_operator_cannot_reach_this_machine(self):
-        with socket.create_server(("127.0.0.1", 0), backlog=64) as server:
-            script = f"import socket; print(socket.socket().connect_ex({server.getsockname()}), 'is the result')"
-            command = "--", sys.executable, "-c", script
-            self.assertIn("  0 is the result", self.kubeproof(3, *command))
-            self.assertIn("  111 is the result", self.kubeproof(3, "--confine", *command))
 
     def test_shards_divide_the_trials(self):
         names = []

@@ -8,6 +8,7 @@
 #include "chaos/hunt/operators/oracles/readiness.h"
 #include "chaos/hunt/operators/oracles/rules.h"
 #include "chaos/hunt/operators/process/answers.h"
+#include "chaos/hunt/operators/process/host_relay.h"
 #include "chaos/hunt/operators/shipped/shipped_operator.h"
 #include "fixtures/backends/stock/stock_options.h"
 #include "reference/base/time.h"
@@ -34,7 +35,9 @@ struct HuntedOperator {
   int nodes = 3;
   Duration patience = 20s;  // for the work of a step
   std::string log;          // the file for the operator's output; "": none
-  bool is_confined = false;
+  bool is_confined = true;
+  std::vector<AllowedHost> allowed_hosts;     // which a confined operator may reach
+  std::vector<std::string> passed_variables;  // the names of those that it gets from this process
   bool has_real_containers = false;
   bool is_traced = false;      // the real containers, where this user cannot have others
   bool has_stand_ins = false;  // a small server replaces each image that is missing

@@ -89,14 +89,14 @@ def hunt_of_an_operator(cluster: Cluster) -> str:
     hunt = ("hunt", "operator", f"--install={operator.directory}/config/default", "--duration=10m",
             f"--samples={operator.directory}/config/samples/ray-cluster.sample.yaml", "--only=stale-reads",
             "--scenario=ray-cluster.sample.yaml:spec.suspend", "--patience=10s", "--pod-image=kubeproof:hunt",
-            f"--load={cluster.load_command()}", "--pod-memory=1500Mi")
+            f"--load={cluster.load_command()}", "--pod-memory=1500Mi",
+            "--confine=false")  # this cluster enforces no NetworkPolicy
     with spread(cluster, *hunt, program=("--", *operator.command), tools=tools) as (process, namespace):
         output = expect(1, process)
     ledger = json.loads((cluster.scratch / namespace / "search.json").read_text())
     assert any(trial["end"] == "passed" for trial in ledger["trials"]), output
     finding = next(each for each in ledger["findings"] if "exists, but should not" in json.dumps(each["problems"]))
-    replay = shlex.split(finding["replay"])[1:]
-    replay.insert(replay.index("--"), "--confine")
+    replay = [word for word in shlex.split(finding["replay"])[1:] if word != "--confine=false"]
     done = subprocess.run([cluster.program, *replay], cwd=cluster.scratch, env={**os.environ, "PATH": tools},
                           capture_output=True, text=True, check=False)
     assert done.returncode == 1, done.stdout + done.stderr

@@ -171,7 +171,7 @@ Result<std::string> Fetch(const RemoteChart& chart, const Fetching& fetching) {
   if (pulled.status().message().find("dial tcp") != std::string::npos || fetching.is_offline) {
     const std::string host(Split(chart.repository + "//", '/')[2]);
     return Status(Code::kNotFound, fetching.is_offline
-                                       ? "--offline forbids fetching charts"
+                                       ? fetching.forbidder() + " forbids fetching charts"
                                        : "Helm cannot reach " + host.substr(host.rfind('@') + 1) + " to fetch a chart");
   }
   const std::string why = pulled.ok() ? "cannot write to " + cache : pulled.status().message();

@@ -22,6 +22,9 @@ struct Fetching {
   std::string scratch;
   std::string cache;  // a directory that outlasts the run, or ""
   bool is_offline = false;
+  bool is_dry_run = false;  // it is offline for that reason
+
+  std::string forbidder() const { return is_dry_run ? "--dry-run" : "--offline"; }
 };
 
 // The content of Chart.yaml in a directory, or null.

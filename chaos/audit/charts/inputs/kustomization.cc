@@ -137,7 +137,7 @@ Result<Manifest> BuildKustomization(const std::vector<std::string>& resources, c
   for (const Value& component : overlay["components"].items()) reach.Add(component.str());
   if (reach.has_plugins) return Status(Code::kNotFound, "it needs a plugin of kustomize");
   if (!reach.remote.empty() && fetching.is_offline)
-    return Status(Code::kNotFound, reach.remote + " cannot be fetched: --offline forbids it");
+    return Status(Code::kNotFound, reach.remote + " cannot be fetched: " + fetching.forbidder() + " forbids it");
   const std::string outer = cli::Absolute(NewDirectoryIn(fetching.scratch));
   // kustomize would put the charts that it fetches among the user's files.
   const std::string own = resources.size() == 1 ? fixtures::KustomizationFile(resources.front()) : "";

@@ -158,7 +158,8 @@ class Building {
     if (!found.ok()) return found.status();
     const CompleteChart complete = Complete(*found, source.remote ? "" : options_.twin_of(*found), options_.fetching);
     if (!complete.lacking.empty() && release.is_named)
-      return {Code::kInvalidArgument, *found + ": " + complete.lacking.front()};
+      return {options_.fetching.is_dry_run ? Code::kNotFound : Code::kInvalidArgument,
+              *found + ": " + complete.lacking.front()};
     if (!complete.lacking.empty()) doubt_ = complete.lacking.front();
     chart_ = {complete.path, {}, source.settings, source.flags};
     for (const ValuesLayer& layer : source.values) {

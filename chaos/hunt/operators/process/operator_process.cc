@@ -84,6 +84,16 @@ std::string WithoutStack(std::string_view line) {
   return std::string(line.substr(0, std::min(kLongestLastWords, line.find(R"(,"stacktrace")"))));
 }
 
+// The other variables of the user's shell may be credentials of real systems.
+void ReplaceEnvironment(std::map<std::string, std::string> variables, std::vector<std::string> inherited) {
+  inherited.insert(inherited.end(), {"PATH", "HOME", "JAVA_HOME", "PYTHONPATH", "TMPDIR"});
+  for (const std::string& name : inherited) {
+    if (const char* value = std::getenv(name.c_str())) variables.try_emplace(name, value);
+  }
+  clearenv();
+  for (const auto& [name, value] : variables) setenv(name.c_str(), value.c_str(), 1);
+}
+
 }  // namespace
 
 OperatorProcess::~OperatorProcess() {
@@ -122,7 +132,7 @@ void OperatorProcess::Become(const OperatorLaunch& launch, int to_parent, int fr
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   int listener = sockets_.enabled() ? SocketRedirect::InstallFilter() : -1;
   if (write(to_parent, &listener, sizeof listener) < 0 || read(from_parent, &listener, 1) != 1) fail("it was given up");
-  for (const auto& [name, value] : launch.environment) setenv(name.c_str(), value.c_str(), 1);
+  ReplaceEnvironment(launch.environment, options_.passed_variables);
   std::vector<char*> words;
   for (const std::string& word : launch.command) words.push_back(const_cast<char*>(word.c_str()));
   words.push_back(nullptr);

@@ -15,7 +15,7 @@ namespace kp::chaos::operators {
 
 struct OperatorLaunch {
   std::vector<std::string> command;
-  std::map<std::string, std::string> environment;  // in addition to that of this process
+  std::map<std::string, std::string> environment;  // in addition to the variables that it inherits
   PrivateMounts mounts;
   std::string host_name;  // "" for that of this machine; another needs mounts
 };
@@ -26,6 +26,8 @@ class OperatorProcess {
     std::string directory;  // for the output
     std::string log;        // a file to which the output is appended in the end, or ""
     std::string title;      // of the output there
+    // The names of the variables that the operator inherits, beside those that locate its program.
+    std::vector<std::string> passed_variables;
   };
 
   OperatorProcess(SocketRedirect& sockets, Options options) : sockets_(sockets), options_(std::move(options)) {}

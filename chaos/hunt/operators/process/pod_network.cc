@@ -5,6 +5,8 @@
 #include <poll.h>
 #include <sys/socket.h>
 
+#include <algorithm>
+
 #include "reference/addons/dns/message.h"
 #include "reference/base/strings.h"
 #include "reference/containers/network/network_visit.h"
@@ -40,9 +42,13 @@ PodNetwork::~PodNetwork() {
 
 int PodNetwork::Route(const SocketTarget& target) {
   if (target.is_stream) {
+    for (const AllowedHost& host : options_.allowed_hosts) {
+      if (host.port == target.port && std::ranges::contains(host.addresses, target.host))
+        return PortInto(host.socket, "");
+    }
     if (!options_.is_in_cluster(target.host)) return 0;
     return options_.network.empty() ? ScriptedPort(target.port)
-                                    : PortInto(target.host + ":" + std::to_string(target.port));
+                                    : PortInto(target.host + ":" + std::to_string(target.port), options_.network);
   }
   sockaddr_in server{.sin_family = AF_INET, .sin_port = htons(kDnsPort)};
   if (target.port != kDnsPort || inet_pton(AF_INET, target.host.c_str(), &server.sin_addr) != 1) return 0;
@@ -79,20 +85,30 @@ int PodNetwork::ScriptedPort(int port) {
   return PortIn(server->Address());
 }
 
-int PodNetwork::PortInto(const std::string& address) {
+std::string PodNetwork::AllowedAddressOf(const std::string& name) const {
+  for (const AllowedHost& host : options_.allowed_hosts) {
+    for (const std::string& address : host.addresses) {
+      if (host.name == name && !address.contains(':')) return address;
+    }
+  }
+  return "";
+}
+
+int PodNetwork::PortInto(const std::string& address, const std::string& network) {
   std::unique_ptr<runtime::Listener>& listener = listeners_[address];
   if (listener) return PortIn(listener->Address());
-  auto opened = env_.network().Listen("127.0.0.1:0", [this, address](std::unique_ptr<runtime::Stream> accepted) {
-    const auto client = std::make_shared<std::unique_ptr<runtime::Stream>>(std::move(accepted));
-    const containers::NetworkVisit visit(options_.network);
-    if (!visit.status().ok()) return;
-    env_.network().Dial(
-        address, kPodDialTimeout, alive_.Wrap([this, client](Result<std::unique_ptr<runtime::Stream>> pod) {
-          if (!pod.ok()) return;
-          splices_.push_back(std::make_unique<transport::Splice>(std::move(*client), std::move(*pod), [] {}));
-          splices_.back()->Start();
-        }));
-  });
+  auto opened =
+      env_.network().Listen("127.0.0.1:0", [this, address, network](std::unique_ptr<runtime::Stream> accepted) {
+        const auto client = std::make_shared<std::unique_ptr<runtime::Stream>>(std::move(accepted));
+        const containers::NetworkVisit visit(network);
+        if (!visit.status().ok()) return;
+        env_.network().Dial(
+            address, kPodDialTimeout, alive_.Wrap([this, client](Result<std::unique_ptr<runtime::Stream>> pod) {
+              if (!pod.ok()) return;
+              splices_.push_back(std::make_unique<transport::Splice>(std::move(*client), std::move(*pod), [] {}));
+              splices_.back()->Start();
+            }));
+      });
   if (!opened.ok()) return 0;
   listener = std::move(*opened);
   return PortIn(listener->Address());
@@ -117,7 +133,8 @@ void PodNetwork::Answer(const std::string& query, const std::string& asker) {
   if (!message.ok() || message->questions.size() != 1) return;
   const dns::Question question = message->questions.front();
   const std::string name = question.name.Lower().Text();
-  const std::string address = options_.resolve(name);
+  const std::string allowed = AllowedAddressOf(name);
+  const std::string address = allowed.empty() ? options_.resolve(name) : allowed;
   const bool is_of_cluster = !address.empty() || (name + ".").find(".svc.") != std::string::npos;
   if (!is_of_cluster && upstream_) {
     askers_[query.substr(0, 2)] = asker;

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "chaos/hunt/operators/process/answers.h"
+#include "chaos/hunt/operators/process/host_relay.h"
 #include "chaos/hunt/operators/process/socket_redirect.h"
 #include "reference/transport/http.h"
 #include "reference/transport/splice.h"
@@ -20,6 +21,7 @@ struct PodNetworkOptions {
   std::function<bool(const std::string& address)> is_in_cluster;
   std::string network;  // the path of the network of real containers; "": the answers are scripted
   bool is_confined = false;
+  std::vector<AllowedHost> allowed_hosts;
 };
 
 class PodNetwork : private runtime::posix::FdHandler {
@@ -36,7 +38,10 @@ class PodNetwork : private runtime::posix::FdHandler {
 
  private:
   int ScriptedPort(int port);
-  int PortInto(const std::string& address);
+  // `network` is as in NetworkVisit.
+  int PortInto(const std::string& address, const std::string& network);
+  // The IPv4 address of an allowed host with this name, or "".
+  std::string AllowedAddressOf(const std::string& name) const;
   // Serves the operator's DNS queries, and passes those of other names on to the machine's name server.
   void OnReady(uint32_t events) override;
   void Answer(const std::string& query, const std::string& asker);

@@ -24,7 +24,7 @@ from operators import HERE, OPERATORS
 
 def hunt(program, operator, flags, out):
     """Prints the output, and returns it with the exit code."""
-    command = [program, "hunt", "operator", "--confine", f"--out={out}", *operator.flags, *flags, "--",
+    command = [program, "hunt", "operator", f"--out={out}", *operator.flags, *flags, "--",
                *operator.command]
     path = os.pathsep.join([*map(str, operator.tools), os.environ["PATH"]])
     done = subprocess.run(command, cwd=operator.directory, env={**os.environ, "PATH": path}, check=False, text=True,

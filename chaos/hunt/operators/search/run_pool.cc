@@ -15,6 +15,8 @@ constexpr int kLeastRuns = 3;
 constexpr Duration kBetweenStarts = 200ms;
 constexpr double kMostRunnablePerCore = 3;
 constexpr int64_t kLeastFreeKilobytes = 1500 << 10;
+constexpr char kHowToRunUnconfined[] =
+    "; the operator was not started. If it may use this machine's whole network, add --confine=false";
 
 int64_t NumberAfter(const std::string& file, std::string_view label) {
   const Result<std::string> text = containers::ReadFile(file);
@@ -70,7 +72,7 @@ void RunPool::Run(const std::function<void()>& add_more) {
     const Status entered = !options_.is_confined ? Status::Ok()
                            : options_.keeps_user ? ConfineAsSameUser()
                                                  : fixtures::EnterLoopbackNetwork();
-    return Encoded(entered.ok() ? running_.at(job).work() : Unable("--confine: " + entered.message()));
+    return Encoded(entered.ok() ? running_.at(job).work() : Unable(entered.message() + kHowToRunUnconfined));
   };
   pool.Run(next, work, [&](size_t job, const cli::JobEnd& end) {
     const Done done = std::move(running_.extract(job).mapped().done);

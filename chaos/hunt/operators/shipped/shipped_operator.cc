@@ -25,12 +25,14 @@ bool Exists(const fs::path& path) {
 
 bool IsKustomization(const std::string& path) { return !fixtures::KustomizationFile(path).empty(); }
 
-Result<Objects> ObjectsOf(const std::string& path, const std::vector<std::string>& values) {
+Result<Objects> ObjectsOf(const std::string& path, const ShippedSource& source) {
   if (!Exists(path)) return BadInstall("no such file or directory");
   if (fixtures::IsChart(path)) {
-    const auto text = fixtures::RenderChart({path, values}, {.release = "operator", .ns = "default"});
+    const auto text = fixtures::RenderChart({path, source.values}, {.release = "operator", .ns = "default"});
     return text.ok() ? cli::ObjectsIn(*text) : text.status();
   }
+  if (!source.may_download && !fixtures::HasOnlyLocalParts(path))
+    return BadInstall("it has a resource that is not a local file, and a dry run downloads nothing");
   // The Makefile of kubebuilder downloads its own kustomize.
   return IsKustomization(path) ? fixtures::Kustomize(path, "bin/kustomize") : cli::ObjectsBelow(path);
 }
@@ -134,7 +136,7 @@ Result<ShippedOperator> FindOperatorIn(Objects objects, const ShippedSource& sou
 Result<ShippedOperator> ReadShippedOperator(const ShippedSource& source) {
   Objects all;
   for (const std::string& path : source.paths) {
-    const Result<Objects> objects = ObjectsOf(path, source.values);
+    const Result<Objects> objects = ObjectsOf(path, source);
     if (!objects.ok()) {
       const Code code = objects.status().code() == Code::kUnavailable ? Code::kUnavailable : Code::kInvalidArgument;
       return Status(code, path + ": " + objects.status().message());

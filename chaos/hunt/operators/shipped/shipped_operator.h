@@ -26,6 +26,7 @@ struct ShippedSource {
   std::vector<std::string> values;  // files for the charts
   std::string workload;             // "NAME" or "NAME/CONTAINER"; "": the one that looks like an operator
   std::string program;              // the path of the operator's program, as a hint
+  bool may_download = true;         // the remote bases of a kustomization
 };
 
 // It runs helm, kustomize or kubectl where needed. If such a program is missing, the error is kUnavailable.

@@ -29,14 +29,15 @@ Status OperatorCluster::Start(const OperatorRelease& release, PodConduct pods) {
   });
   if (!place.ok()) return place.status();
   place_ = std::move(*place);
-  network_ = std::make_unique<PodNetwork>(place_->env(), hunted_.answers,
-                                          PodNetworkOptions{std::bind_front(&HuntCluster::Resolve, place_.get()),
-                                                            std::bind_front(&HuntCluster::HasAddress, place_.get()),
-                                                            place_->NodeNetwork(), hunted_.is_confined});
+  network_ = std::make_unique<PodNetwork>(
+      place_->env(), hunted_.answers,
+      PodNetworkOptions{std::bind_front(&HuntCluster::Resolve, place_.get()),
+                        std::bind_front(&HuntCluster::HasAddress, place_.get()), place_->NodeNetwork(),
+                        hunted_.is_confined, hunted_.allowed_hosts});
   sockets_ = std::make_unique<SocketRedirect>(place_->env(), host_.sockets,
                                               std::bind_front(&PodNetwork::Route, network_.get()));
-  process_ =
-      std::make_unique<OperatorProcess>(*sockets_, OperatorProcess::Options{place_->directory(), hunted_.log, title_});
+  process_ = std::make_unique<OperatorProcess>(
+      *sockets_, OperatorProcess::Options{place_->directory(), hunted_.log, title_, hunted_.passed_variables});
   if (Status installed = Install(release); !installed.ok()) return installed;
   place_->mirror().BeginOperator();
   return Status::Ok();
