@@ -106,7 +106,8 @@ class Schedules(ChaosCase):
             code, output = self.chaos(*[re.sub("/experiment/|/tmp/", "", word) for word in container["command"][2:]])
             said += output
             self.assertEqual(code, 0, said)
-        self.assertRegex(said, r"(?s)^own, begun \S+: undone\n.*cordon node-2.*nothing is left .*\nPASS: ")
+        self.assertRegex(said,
+                         r"(?s)^own, begun \S+: undone\n.*cordon node-2.*all secrets in default still exist.*\nPASS: ")
         self.assertNotIn("!", said)
         self.admin.call("/api/v1/namespaces/default/configmaps/kubeproof-chaos-another")
         for asked in [("delete", "pods", "kube-system"), ("patch", "nodes", "", "node-1"),

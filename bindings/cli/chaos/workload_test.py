@@ -161,7 +161,7 @@ class Workloads(ChaosCase):
         self.deploy("unknown", replicas=3, pod={"containers": [{"name": "a", "image": "a", "volumeMounts": mounts}],
                                                 "volumes": [{"name": name, "emptyDir": {}} for name in "ab"]})
         run = ["run", "pod-loss", "--target=deploy/unknown", "--allow-disruptive"]
-        self.assertIn("in the volumes a (/bitnami/redis/data), b (/tmp; its size is unknown). If", self.expect(2, *run))
+        self.assertIn("in the volumes a (/bitnami/redis/data). If that", self.expect(2, *run))
         target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "unknown"}
         path = self.write("scale", steadyState=[{"name": "a", "path": "/readyz"}], faults=[
             {"fault": "change-object", "object": target, "patch": {"spec": {"replicas": 1}}, "for": "1s"}])
@@ -175,8 +175,6 @@ class Workloads(ChaosCase):
                 del deployment["metadata"]["annotations"]["chaos.kubeproof/scratch-volumes"]
             self.admin.call(APPS + "deployments/unknown", deployment, method="PUT")
         annotate("a")
-        self.assertIn("in the volumes b (/tmp; its size is unknown). If", self.expect(2, *run))
-        annotate("a,b")
         self.assertIn("delete-pods unknown-", self.expect(0, *run))
         annotate(None)
         self.assertIn("may destroy all data", self.expect(2, *run))
