@@ -36,7 +36,7 @@ if(KP_STATIC_TCMALLOC AND NOT KP_SANITIZE)
   # Calls of the C++ library are cheaper too if it is static. A shared library in C++ would load a second copy of it.
   execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libstdc++.a OUTPUT_VARIABLE archive)
   get_target_property(gtest GTest::gtest TYPE)
-  set(shared ${KP_PROTOBUF} ${KP_RE2} ${KP_YAML})
+  set(shared ${KP_PROTOBUF} ${KP_RE2} ${KP_YAML_CPP})
   list(FILTER shared EXCLUDE REGEX "\\.a$")
   if(archive MATCHES "^/" AND gtest STREQUAL STATIC_LIBRARY AND NOT shared)
     target_link_options(kubeproof PRIVATE -static-libstdc++ -static-libgcc)

@@ -1,12 +1,9 @@
 #include "conformance/known_deviations.h"
 
-#include <yaml-cpp/yaml.h>
-
 #include <algorithm>
-#include <set>
 
 #include "conformance/cases.h"
-#include "reference/api/codecs/yaml.h"
+#include "reference/api/codecs/yaml_files.h"
 #include "reference/base/strings.h"
 #include "reports/reason.h"
 
@@ -55,7 +52,7 @@ bool IsDay(const std::string& text) {
 
 enum class Origin : unsigned char { kUser, kEmbedded };
 
-KnownDeviation ReadOne(const YAML::Node& item, Origin origin, const Catalogue& catalogue, const std::string& where,
+KnownDeviation ReadOne(const api::Value& item, Origin origin, const Catalogue& catalogue, const std::string& where,
                        std::vector<std::string>& problems) {
   KnownDeviation expected;
   const std::pair<const char*, std::string*> fields[] = {{"id", &expected.id},
@@ -63,21 +60,18 @@ KnownDeviation ReadOne(const YAML::Node& item, Origin origin, const Catalogue& c
                                                          {"reason", &expected.reason},
                                                          {"link", &expected.link},
                                                          {"expires", &expected.expires}};
-  if (!item.IsMap()) {
+  if (!item.is_object()) {
     problems.push_back(where + "must be a mapping");
     return expected;
   }
   for (const auto& [key, into] : fields) {
-    const YAML::Node value = item[key];
-    if (value && value.IsScalar()) *into = Trim(value.Scalar());
+    *into = Trim(item[key].AsString());
     if (into->empty() && (origin == Origin::kUser || into != &expected.expires))
       problems.push_back(where + key + " is missing");
   }
-  if (const YAML::Node seen = item["seen"]; seen && seen.IsScalar()) expected.seen = seen.Scalar();
-  std::set<std::string> keys;
-  for (const auto& pair : item) {
-    const std::string key = pair.first.Scalar();
-    if (!keys.insert(key).second) problems.push_back(where + key + " occurs twice");
+  expected.seen = item["seen"].str();
+  for (const api::Member& member : item.members()) {
+    const std::string key(member.key.text());
     if (key != "seen" && std::ranges::none_of(fields, [&](const auto& field) { return key == field.first; })) {
       problems.push_back(where + "unknown key '" + key + "'");
     }
@@ -93,30 +87,12 @@ KnownDeviation ReadOne(const YAML::Node& item, Origin origin, const Catalogue& c
 
 Result<std::vector<KnownDeviation>> ParseList(std::string_view file, std::string_view yaml, Origin origin,
                                               const Catalogue& catalogue) {
-  std::vector<YAML::Node> documents;
-  try {
-    documents = YAML::LoadAll(std::string(yaml));
-  } catch (const YAML::Exception& error) {
-    // The API's parser explains errors better, but it would read the version 1.30 as the number 1.3.
-    const Status explained = api::ParseYamlDocuments(yaml).status();
-    return Status(Code::kInvalidArgument,
-                  std::string(file) + ": " + (explained.ok() ? std::string(error.what()) : explained.message()));
-  }
-  std::vector<YAML::Node> items;
-  for (const YAML::Node& document : documents) {
-    if (document.IsNull()) continue;
-    if (!document.IsSequence()) {
-      return Status(Code::kInvalidArgument, std::string(file) + ": must be a list, whose entries begin with \"- id:\"");
-    }
-    for (const YAML::Node& item : document) items.push_back(item);
-  }
-  if (std::ranges::all_of(documents, &YAML::Node::IsNull)) {
-    return Status(Code::kInvalidArgument, std::string(file) + ": is empty; write [] if no failure is expected");
-  }
+  const Result<std::vector<api::YamlItem>> items = api::ParseYamlList(yaml);
+  if (!items.ok()) return Status(Code::kInvalidArgument, std::string(file) + ": " + items.status().message());
   std::vector<KnownDeviation> list;
   std::vector<std::string> problems;
-  for (const YAML::Node& item : items) {
-    const std::string where = std::string(file) + ": line " + std::to_string(item.Mark().line + 1) + ": ";
+  for (const auto& [item, line] : *items) {
+    const std::string where = std::string(file) + ": line " + std::to_string(line) + ": ";
     list.push_back(ReadOne(item, origin, catalogue, where, problems));
   }
   if (!problems.empty()) return Status(Code::kInvalidArgument, Join(problems, "\n"));

@@ -79,7 +79,7 @@ TEST(KnownDeviations, NameTheCauseOfAMalformedFile) {
   const std::pair<const char*, const char*> cases[] = {
       {"# nothing\n", "f: is empty; write []"},
       {"id: store/kv/needs-a-key\n", "f: must be a list"},
-      {"- id: store/kv/needs-a-key\n  id: store/kv/other\n", "f: line 1: id occurs twice"},
+      {"- id: store/kv/needs-a-key\n  id: store/kv/other\n", "f: line 2: id occurs twice"},
       {"- id:\u00a0store/kv/needs-a-key\n  target: '3'\n", "a no-break space"},
       {"- id: store/kv/needs-a-key\n\ttarget: '3'\n", "a tab cannot indent"}};
   for (const auto& [yaml, words] : cases) EXPECT_THAT(ParseDeviations("f", yaml).status().message(), HasSubstr(words));

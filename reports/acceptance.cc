@@ -6,8 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
+#include "reference/api/codecs/yaml_entry.h"
 #include "reference/base/strings.h"
 #include "reference/base/wildcards.h"
 
@@ -109,9 +109,8 @@ Result<Acceptance> Acceptance::Parse(std::string_view text, const Options& optio
 }
 
 std::string Acceptance::EntryFor(const Finding& finding) {
-  std::string text = "- finding: " + api::ToJson(Value(finding.rule)) + "\n";
-  if (!finding.object.empty()) text += "  object: " + api::ToJson(Value(finding.object)) + "\n";
-  if (!finding.field.empty()) text += "  field: " + api::ToJson(Value(finding.field)) + "\n";
+  const std::string text =
+      api::ToYamlEntry({{"finding", finding.rule}, {"object", finding.object}, {"field", finding.field}});
   return text + "  reason: WHY\n";
 }
 

@@ -230,8 +230,8 @@ endif()
 # kp_link for a shared library that other people's programs load. It exports no symbol of the archives.
 function(kp_link_shared target)
   # Debian's static forms of these libraries are not position-independent. The linker takes what comes first.
-  foreach(module libnghttp2 protobuf re2 yaml-cpp libzstd)
-    string(REGEX REPLACE "^lib" "" name ${module})
+  foreach(module libnghttp2 protobuf re2 yaml-0.1 yaml-cpp libzstd)
+    string(REGEX REPLACE "^lib|-0\\.1$" "" name ${module})
     kp_find_shared_library(files ${name} ${module})
     target_link_libraries(${target} PRIVATE ${files})
   endforeach()

@@ -5,7 +5,7 @@ set(KP_PROGRAM $<TARGET_FILE:kubeproof>)
 set(KP_NICE nice -n 5)
 
 # The libraries that have no static form here. Without any, the build also makes the binary of a release.
-set(KP_ONLY_SHARED ${KP_CRYPT} ${KP_CRYPTO} ${KP_NGHTTP2} ${KP_PROTOBUF} ${KP_RE2} ${KP_SECCOMP} ${KP_SSL} ${KP_YAML} ${KP_ZLIB} ${KP_ZSTD})
+set(KP_ONLY_SHARED ${KP_CRYPT} ${KP_CRYPTO} ${KP_NGHTTP2} ${KP_PROTOBUF} ${KP_RE2} ${KP_SECCOMP} ${KP_SSL} ${KP_YAML} ${KP_YAML_CPP} ${KP_ZLIB} ${KP_ZSTD})
 list(FILTER KP_ONLY_SHARED EXCLUDE REGEX "\\.a$")
 list(REMOVE_DUPLICATES KP_ONLY_SHARED)
 if(NOT (KP_ONLY_SHARED OR KP_SANITIZE OR KP_FUZZ))

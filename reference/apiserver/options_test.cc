@@ -170,7 +170,7 @@ TEST(Options, FilesMayBeSavedByAnyEditor) {
   EXPECT_EQ(options->authentication.tokens.at("v").uid, "2");
   disk.files["tokens"] = std::string("t\0,\0", 4);
   EXPECT_EQ(ReadOptions(line, disk).status().message(),
-            "--token-auth-file: tokens is UTF-16 without a byte order mark: save it as UTF-8");
+            "--token-auth-file: tokens: line 1 is not UTF-8: save the file as UTF-8");
 }
 
 TEST(Options, ReadsWhatIsRecorded) {

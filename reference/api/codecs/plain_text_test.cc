@@ -30,10 +30,16 @@ TEST(PlainText, NamesWhatIsWrong) {
                       "f")
                 .status()
                 .message(),
-            "f: incomplete UTF-16 character");
+            "f: invalid UTF-16");
   for (const Result<std::string>& file : {Saved("a\0b\0"), Saved("\0a\0b")}) {
-    EXPECT_EQ(PlainText(file, "f").status().message(), "f is UTF-16 without a byte order mark: save it as UTF-8");
+    EXPECT_EQ(PlainText(file, "f").status().message(), "f: line 1 is not UTF-8: save the file as UTF-8");
   }
+}
+
+TEST(PlainText, JoinsSurrogatesAndRefusesSingleOnes) {
+  EXPECT_EQ(PlainText(Saved("\xff\xfe\x3d\xd8\x00\xde"), "f").value(), "\xf0\x9f\x98\x80");
+  EXPECT_EQ(PlainText(Saved("\xff\xfe\x3d\xd8"), "f").status().message(), "f: invalid UTF-16");
+  EXPECT_EQ(PlainText(Saved("\xfe\xff\xde\x00"), "f").status().message(), "f: invalid UTF-16");
 }
 
 TEST(PlainText, HasLineEndsEvenWhenTheyAreOfAnOldKind) {

@@ -1,44 +1,26 @@
 #include "reference/api/codecs/utf16.h"
 
-#include <cstdint>
-
-#include "reference/api/codecs/utf8.h"
+#include <bit>
+#include <boost/locale/encoding_utf.hpp>
+#include <cstring>
 
 namespace kp::api {
-namespace {
 
-constexpr std::string_view kLittleEndian = "\xff\xfe";
-constexpr std::string_view kBigEndian = "\xfe\xff";
-
-bool IsHighSurrogate(uint32_t unit) { return (unit & 0xfc00) == 0xd800; }
-bool IsLowSurrogate(uint32_t unit) { return (unit & 0xfc00) == 0xdc00; }
-
-Status Wrong(const char* what) { return {Code::kInvalidArgument, what}; }
-
-}  // namespace
-
-bool IsUtf16(std::string_view bytes) { return bytes.starts_with(kLittleEndian) || bytes.starts_with(kBigEndian); }
+bool IsUtf16(std::string_view bytes) { return bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff"); }
 
 Result<std::string> FromUtf16(std::string_view bytes) {
-  const size_t low = bytes.starts_with(kLittleEndian) ? 0 : 1;  // which byte of two is the lower
-  const auto unit = [&](size_t at) {
-    const auto byte = [&](size_t i) { return static_cast<uint32_t>(static_cast<unsigned char>(bytes[at + i])); };
-    return byte(low) | byte(1 - low) << 8;
-  };
-  std::string text;
-  for (size_t at = kLittleEndian.size(); at < bytes.size(); at += 2) {
-    if (bytes.size() - at < 2) return Wrong("incomplete UTF-16 character");
-    uint32_t code = unit(at);
-    if (IsLowSurrogate(code)) return Wrong("unexpected low surrogate area");
-    if (IsHighSurrogate(code)) {
-      at += 2;
-      if (bytes.size() - at < 2) return Wrong("incomplete UTF-16 surrogate pair");
-      if (!IsLowSurrogate(unit(at))) return Wrong("expected low surrogate area");
-      code = 0x10000 + ((code & 0x3ff) << 10 | (unit(at) & 0x3ff));
-    }
-    AppendUtf8(text, code);
+  const Status invalid(Code::kInvalidArgument, "invalid UTF-16");
+  if (bytes.size() % 2 != 0) return invalid;
+  std::u16string units(bytes.size() / 2, u'\0');
+  std::memcpy(units.data(), bytes.data(), bytes.size());
+  if (!units.starts_with(u'\ufeff')) {
+    for (char16_t& unit : units) unit = std::byteswap(unit);
   }
-  return text;
+  try {
+    return boost::locale::conv::utf_to_utf<char>(units.erase(0, 1), boost::locale::conv::stop);
+  } catch (const boost::locale::conv::conversion_error&) {
+    return invalid;
+  }
 }
 
 }  // namespace kp::api

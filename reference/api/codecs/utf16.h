@@ -11,7 +11,7 @@ namespace kp::api {
 // Whether the text begins with a byte order mark of UTF-16, of either order.
 bool IsUtf16(std::string_view bytes);
 
-// The same text in UTF-8, without the mark. The error is in go-yaml's words: "incomplete UTF-16 character".
+// Returns a text that begins with such a mark in UTF-8, without the mark.
 Result<std::string> FromUtf16(std::string_view bytes);
 
 }  // namespace kp::api

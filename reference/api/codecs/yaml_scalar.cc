@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <string>
 #include <vector>
 
 #include "reference/api/codecs/json.h"
+#include "reference/api/codecs/utf8.h"
 #include "reference/base/strings.h"
 #include "reference/base/time.h"
 
@@ -86,10 +88,15 @@ std::optional<Value> AsFloat(std::string_view text) {
   return value.ok() ? std::optional<Value>(*value) : std::nullopt;
 }
 
+std::string WithoutUnderscores(std::string_view text) {
+  std::string plain(text);
+  std::erase(plain, '_');
+  return plain;
+}
+
 std::optional<Value> AsNumber(std::string_view text) {
   if (text.empty() || !(IsDigit(text[0]) || text[0] == '+' || text[0] == '-' || text[0] == '.')) return std::nullopt;
-  std::string plain;
-  std::copy_if(text.begin(), text.end(), std::back_inserter(plain), [](char c) { return c != '_'; });
+  const std::string plain = WithoutUnderscores(text);
   if (text[0] != '.') {
     std::optional<Value> integer = AsInteger(plain);
     if (integer) return integer;
@@ -135,9 +142,58 @@ bool IsBase60(std::string_view text) {
          });
 }
 
+// The name of the tag that a plain scalar has implicitly.
+std::string_view TypeOf(std::string_view text) {
+  const std::optional<Value> value = ResolvePlainScalar(text);
+  if (!value) return "float";
+  if (value->is_number()) return AsInteger(WithoutUnderscores(text)) ? "int" : "float";
+  return value->is_null() ? "null" : value->is_bool() ? "bool" : IsTimestamp(text) ? "timestamp" : "str";
+}
+
+// Go's JSON encoder replaces each byte that is not UTF-8.
+Result<Value> FromBinary(std::string text) {
+  std::erase_if(text, [](char c) { return c == '\n' || c == '\r'; });
+  const std::optional<std::string> bytes = Base64Decode(text);
+  if (!bytes) return Status(Code::kInvalidArgument, "!!binary value is not valid base64");
+  std::string valid;
+  std::string_view rest = *bytes;
+  for (size_t bad = 0; (bad = FirstInvalidUtf8(rest)) != std::string_view::npos; rest.remove_prefix(bad + 1))
+    valid.append(rest.substr(0, bad)).append("\xef\xbf\xbd");
+  return Value(valid.append(rest));
+}
+
 }  // namespace
 
+Result<Value> YamlScalar::ToValue() const {
+  if (tag.empty() && !is_plain) return Value(text);
+  if (std::string_view wanted = tag; !tag.empty()) {
+    if (!ConsumePrefix(wanted, "tag:yaml.org,2002:")) return Value(text);
+    if (wanted == "binary") return FromBinary(std::string(text));
+    if (!IsOneOf(wanted, {"null", "bool", "int", "float", "timestamp"})) return Value(text);
+    if (const std::string_view type = TypeOf(text); type != wanted && (wanted != "float" || type != "int"))
+      return Status(Code::kInvalidArgument, "cannot decode !!" + std::string(type) + " as a !!" + std::string(wanted));
+  }
+  if (std::optional<Value> value = ResolvePlainScalar(text)) return *std::move(value);
+  return Status(Code::kInvalidArgument, "JSON has no number " + std::string(text));
+}
+
+Result<std::string> YamlScalar::ToKey() const {
+  if (tag.empty() && is_plain && IsNoNumber(text)) return Lower(text.substr(text.starts_with('+') ? 1 : 0));
+  const Result<Value> value = ToValue();
+  if (!value.ok()) return value.error();
+  if (value->is_null()) return Status(Code::kInvalidArgument, "a key must be a string, not null");
+  if (value->is_string()) return value->str();
+  if (TypeOf(text) != "float" && !tag.ends_with(":float")) return ToJson(*value);
+  // sigs.k8s.io/yaml prints such a key with 32 bits of precision.
+  const auto real = static_cast<float>(value->AsDouble());
+  if (std::isinf(real)) return std::string(real < 0 ? "-.inf" : ".inf");
+  char digits[32];
+  return std::string(digits, std::to_chars(digits, std::end(digits), real, std::chars_format::general).ptr);
+}
+
 std::optional<Value> ResolvePlainScalar(std::string_view text) {
+  // Most scalars are words that begin otherwise.
+  if (!text.empty() && text[0] > '9' && !std::string_view("yYnNtTfFoO~").contains(text[0])) return Value(text);
   if (IsNull(text)) return Value();
   if (std::optional<bool> truth = AsBool(text)) return Value(*truth);
   if (IsNoNumber(text)) return std::nullopt;

@@ -44,10 +44,10 @@ TEST(Yaml, TextMayBeUtf16BehindAMark) {
   const std::string start = Wide("a: ", true);
   EXPECT_EQ(AsJson(start + Bytes("\xe9\0")), "{\"a\":\"\xc3\xa9\"}");
   EXPECT_EQ(AsJson(start + Bytes("\x3d\xd8\x00\xde")), "{\"a\":\"\xf0\x9f\x98\x80\"}");
-  EXPECT_EQ(AsJson(start + "x"), "incomplete UTF-16 character");
-  EXPECT_EQ(AsJson(start + "\x3d\xd8"), "incomplete UTF-16 surrogate pair");
-  EXPECT_EQ(AsJson(start + Bytes("\x3d\xd8x\0")), "expected low surrogate area");
-  EXPECT_EQ(AsJson(start + Bytes("\x00\xde")), "unexpected low surrogate area");
+  EXPECT_TRUE(AsJson(start + "x").ends_with("incomplete UTF-16 character"));
+  EXPECT_TRUE(AsJson(start + "\x3d\xd8").ends_with("incomplete UTF-16 surrogate pair"));
+  EXPECT_TRUE(AsJson(start + Bytes("\x3d\xd8x\0")).ends_with("expected low surrogate area"));
+  EXPECT_TRUE(AsJson(start + Bytes("\x00\xde")).ends_with("unexpected low surrogate area"));
   EXPECT_EQ(AsJson(Bytes("a\0:\0")), "line 1, column 2: control characters are not allowed") << "without the mark";
 }
 
@@ -61,7 +61,7 @@ TEST(Yaml, NamesBlanksOfWebPages) {
             "line 2, column 3: a no-break space, as text from a web page has; use a normal space");
   EXPECT_EQ(AsJson("a: x\xc2\xa0y\n"), "{\"a\":\"x\xc2\xa0y\"}");
   const std::string open_list = AsJson("a: [x\xc2\xa0y");
-  EXPECT_TRUE(open_list.starts_with("line 1") && open_list.find("no-break") == std::string::npos) << open_list;
+  EXPECT_TRUE(open_list.ends_with("begins in line 1") && open_list.find("no-break") == std::string::npos) << open_list;
 }
 
 TEST(Yaml, Numbers) {
@@ -184,15 +184,15 @@ TEST(Yaml, FaultsNameLineAndColumn) {
   EXPECT_TRUE(AsJson("a: 1\nb: [1, 2\nc: 3\n").starts_with("line "));
   EXPECT_TRUE(AsJson("a: b: c\n").starts_with("line 1, column "));
   EXPECT_EQ(AsJson("a: .inf\n"), "line 1, column 4: JSON has no number .inf");
-  EXPECT_EQ(AsJson("a: 1\nb: \xff\n"), "line 2, column 4: invalid UTF-8");
+  EXPECT_EQ(AsJson("a: 1\nb: \xff\n"), "line 2, column 4: invalid leading UTF-8 octet");
   EXPECT_EQ(AsJson(std::string_view("a: 1\nb: \0", 9)), "line 2, column 4: control characters are not allowed");
   EXPECT_EQ(AsJson("a: &a [*a]\n"), "line 1, column 8: an anchor contains itself");
-  EXPECT_EQ(AsJson("\xff"), "line 1, column 1: invalid UTF-8");
+  EXPECT_EQ(AsJson("\xff"), "line 1, column 1: invalid leading UTF-8 octet");
   EXPECT_EQ(AsJson("a: \x7f"), "line 1, column 4: control characters are not allowed");
   EXPECT_EQ(AsJson("a:\n  <<: [1]\n"), "line 2, column 7: map merge requires map or sequence of maps as the value");
-  for (const char* no_text : {"a: !!binary '?'", "a: !!binary /w=="}) {
-    EXPECT_TRUE(AsJson(no_text).ends_with("!!binary value is not valid base64")) << no_text;
-  }
+  EXPECT_EQ(AsJson("a: !!binary '?'"), "line 1, column 4: !!binary value is not valid base64");
+  EXPECT_EQ(AsJson("a: !!int x"), "line 1, column 4: cannot decode !!str as a !!int");
+  EXPECT_EQ(AsJson("a: *b"), "line 1, column 4: unknown anchor 'b' referenced");
 }
 
 TEST(Yaml, AliasesOfAliasesAreStopped) {
@@ -219,11 +219,11 @@ TEST(Yaml, AliasesMayNotMultiplyLongTextOrDepth) {
     nested += "a" + std::to_string(i) + ": &a" + std::to_string(i) + " " + std::string(90, '[') + "*a" +
               std::to_string(i - 1) + std::string(90, ']') + "\n";
   }
-  EXPECT_TRUE(AsJson(nested).ends_with("exceeded max depth"));
+  EXPECT_TRUE(AsJson(nested).contains("exceeded max depth of 256"));
 }
 
 TEST(Yaml, DepthIsLimited) {
-  EXPECT_TRUE(AsJson(std::string(300, '[') + std::string(300, ']')).ends_with("exceeded max depth"));
+  EXPECT_TRUE(AsJson(std::string(300, '[') + std::string(300, ']')).contains("exceeded max depth of 256"));
   EXPECT_TRUE(ParseYaml("- - 1", {.max_depth = 2}).ok());
   EXPECT_FALSE(ParseYaml("- - - 1", {.max_depth = 2}).ok());
 }
@@ -252,7 +252,7 @@ TEST(Yaml, AnchorsHoldForOneDocument) { EXPECT_FALSE(ParseYamlDocuments("a: &x 1
 
 TEST(Yaml, DocumentsNeedAMarkBetweenThem) {
   EXPECT_EQ(ParseYamlDocuments("a: 1\n...\n# more\n---\nb: 1\n")->size(), 2U);
-  EXPECT_EQ(ParseYamlDocuments("a: 1\n...\nb: 1\n")->size(), 2U);
+  EXPECT_FALSE(ParseYamlDocuments("a: 1\n...\nb: 1\n").ok()) << "kubectl would drop the second one";
   EXPECT_EQ(ParseYamlDocuments("\xef\xbb\xbf"
                                "a: é\n---\nb: 1\n")
                 ->size(),

@@ -2,8 +2,8 @@
 
 #include <map>
 
-#include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
+#include "reference/api/codecs/yaml_entry.h"
 #include "reference/base/strings.h"
 #include "reference/base/wildcards.h"
 #include "reports/literal_text.h"
@@ -49,7 +49,7 @@ std::string Provided::TextWith(const std::vector<Unresolved>& unresolved) const 
   for (const auto& [key, finding] : by_key) {
     text += "\n# " + reports::Printable(finding->object + " in " + finding->location.file) + " refers to it.\n";
     for (const std::string& hint : finding->evidence) text += "# " + reports::Printable(hint) + "\n";
-    text += "- object: " + api::ToJson(Value(key)) + "\n";
+    text += api::ToYamlEntry({{"object", key}});
     if (key.starts_with("StorageClass/"))
       text += "  # attaches: true   # for disks; false for local or shared storage\n";
   }
