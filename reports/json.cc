@@ -277,6 +277,9 @@ std::string RenderJson(const RunRecord& run, std::string_view own_fields) {
 }
 
 Result<RunRecord> ParseJson(std::string_view text) {
+  // The library below has no limit of nesting.
+  if (const Status valid = api::ParseJson(text).status(); !valid.ok())
+    return Status(Code::kInvalidArgument, "not a results.json: " + valid.message());
   try {
     return RunFrom(Json::parse(text));
   } catch (const std::exception& error) {

@@ -19,6 +19,7 @@
 #include "fixtures/options/suggestion.h"
 #include "fixtures/user/secrets/sources.h"
 #include "fixtures/user/secrets/terminal.h"
+#include "reference/api/codecs/input_size.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reports/runs/earlier_run.h"
@@ -83,7 +84,8 @@ int RunStable(std::string_view name, int argc, char** argv, const CommandRow* ro
   }
   // `check` reads a history once, as it arrives, and it can be large.
   if (name != "python" && name != "check") {
-    const Status buffered = BufferPipedArguments(argc, argv, /*for_children=*/name == "up");
+    const size_t limit = name == "image" ? SIZE_MAX : api::kLargestInput;  // an image archive is not text
+    const Status buffered = BufferPipedArguments(argc, argv, limit, /*for_children=*/name == "up");
     if (!buffered.ok()) return UsageError(buffered.message());
   }
   const auto run = [name](int count, char** words) {

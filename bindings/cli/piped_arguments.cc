@@ -10,6 +10,7 @@
 #include <deque>
 #include <string>
 
+#include "reference/api/codecs/input_size.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 
@@ -32,21 +33,24 @@ bool IsInputPipe(int descriptor) {
   return S_ISFIFO(info.st_mode) && (fcntl(descriptor, F_GETFL) & O_ACCMODE) == O_RDONLY;
 }
 
-// Sets errno if it fails.
-bool ReplaceWithCopy(int descriptor) {
+Status ReplaceWithCopy(int descriptor, const std::string& path, size_t limit) {
   const containers::Fd copy(memfd_create("input", MFD_CLOEXEC));
-  if (!copy) return false;
+  if (!copy) return containers::SystemError("read " + path);
   char buffer[16384];
-  for (;;) {
+  for (size_t total = 0; total <= limit;) {
     const ssize_t size = read(descriptor, buffer, sizeof buffer);
-    if (size == 0) return dup2(copy.get(), descriptor) == descriptor;
-    if (size < 0 ? errno != EINTR : write(copy.get(), buffer, static_cast<size_t>(size)) != size) return false;
+    if (size < 0 && errno == EINTR) continue;
+    if (size == 0 && dup2(copy.get(), descriptor) == descriptor) return Status::Ok();
+    if (size <= 0 || write(copy.get(), buffer, static_cast<size_t>(size)) != size)
+      return containers::SystemError("read " + path);
+    total += static_cast<size_t>(size);
   }
+  return api::InputTooLarge(path, limit);
 }
 
 }  // namespace
 
-Status BufferPipedArguments(int argc, char** argv, bool for_children) {
+Status BufferPipedArguments(int argc, char** argv, size_t limit, bool for_children) {
   constexpr int kFirstSpareDescriptor = 64;
   static std::deque<std::string> renamed;  // argv points into these
   for (int i = 1; i < argc && std::string_view(argv[i]) != "--"; ++i) {
@@ -55,7 +59,8 @@ Status BufferPipedArguments(int argc, char** argv, bool for_children) {
     const std::string path = word.substr(start);
     const int descriptor = DescriptorNamedBy(path);
     if (descriptor < 0) continue;
-    if (IsInputPipe(descriptor) && !ReplaceWithCopy(descriptor)) return containers::SystemError("read " + path);
+    if (Status copied = IsInputPipe(descriptor) ? ReplaceWithCopy(descriptor, path, limit) : Status(); !copied.ok())
+      return copied;
     if (descriptor != STDIN_FILENO || !for_children) continue;
     const int inherited = fcntl(descriptor, F_DUPFD, kFirstSpareDescriptor);
     if (inherited < 0) return containers::SystemError("read " + path);

@@ -7,7 +7,7 @@ namespace kp::cli {
 
 // Reads each such pipe to its end, and puts a file in memory in its place. That file can be read repeatedly, also by
 // child processes. If `for_children` is set, standard input gets another name in `argv`, because they do not inherit
-// it.
-Status BufferPipedArguments(int argc, char** argv, bool for_children);
+// it. A pipe with more than `limit` bytes is an error.
+Status BufferPipedArguments(int argc, char** argv, size_t limit, bool for_children);
 
 }  // namespace kp::cli

@@ -1,12 +1,12 @@
 #include "bindings/components/node_rules.h"
 
-#include "reference/api/codecs/plain_text.h"
+#include "fixtures/user/files/bounded_read.h"
 
 namespace kp::cli {
 
 Result<kubelet::SimRules> ReadNodeRules(runtime::Disk& disk, const std::string& path) {
   if (path.empty()) return kubelet::SimRules();
-  const auto text = api::PlainText(disk.ReadAll(path), path);
+  const auto text = cli::ReadTextFrom(disk, path);
   if (!text.ok()) return Status(Code::kInvalidArgument, "--rules: " + text.status().message());
   auto rules = kubelet::SimRules::Parse(*text);
   if (rules.ok()) return rules;

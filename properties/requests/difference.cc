@@ -5,7 +5,7 @@
 #include <set>
 
 #include "reference/api/codecs/json.h"
-#include "reference/api/codecs/yaml.h"
+#include "reference/api/codecs/yaml_files.h"
 #include "reference/base/wildcards.h"
 
 namespace kp::requests {
@@ -89,7 +89,7 @@ std::string Signature(const Request& request, const std::vector<Difference>& dif
 Result<KnownDifferences> KnownDifferences::Parse(std::string_view yaml) {
   constexpr std::array kParts = {"request", "at", "first", "second"};  // no difference has them beside its name
   constexpr std::array kFields = {"difference", "request", "at", "first", "second", "answer", "reason"};
-  Result<Value> list = api::ParseYaml(yaml);
+  Result<Value> list = api::ParseYamlFile(yaml);
   if (!list.ok()) return list.status();
   if (!list->is_array() && !list->is_null()) return Status(Code::kInvalidArgument, "known differences must be a list");
   KnownDifferences known;

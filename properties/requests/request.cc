@@ -4,6 +4,7 @@
 #include <array>
 
 #include "reference/api/codecs/yaml.h"
+#include "reference/api/codecs/yaml_files.h"
 
 namespace kp::requests {
 using api::Member;
@@ -69,7 +70,7 @@ std::string FormatSequence(const Sequence& sequence) {
 }
 
 Result<Sequence> ParseSequence(std::string_view yaml) {
-  Result<Value> list = api::ParseYaml(yaml);
+  Result<Value> list = api::ParseYamlFile(yaml);
   if (!list.ok()) return list.status();
   if (!list->is_array()) return Status(Code::kInvalidArgument, "a file of requests must be a list");
   Sequence sequence;

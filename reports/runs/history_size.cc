@@ -5,6 +5,7 @@
 #include <fstream>
 
 #include "properties/history/binary.h"
+#include "reference/api/codecs/input_size.h"
 
 namespace kp::cli {
 namespace {
@@ -35,9 +36,16 @@ int64_t CountLines(std::ifstream& file, int64_t most) {
 
 }  // namespace
 
+size_t LargestHistory(int64_t most_events) {
+  constexpr size_t kUsualBytes = size_t{2} << 30;
+  return kUsualBytes * static_cast<size_t>(std::max<int64_t>(1, (most_events + kMostEvents - 1) / kMostEvents));
+}
+
 Status CheckHistorySize(const std::string& path, int64_t most) {
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(path, ignored)) return {};  // a pipe can be read once
+  if (std::filesystem::file_size(path, ignored) > LargestHistory(most))
+    return api::InputTooLarge(path, LargestHistory(most));
   std::ifstream file(path, std::ios::binary);
   std::string mark(history::kBinaryMark.size(), '\0');
   file.read(mark.data(), static_cast<std::streamsize>(mark.size()));

@@ -18,8 +18,8 @@
 #include "conformance/engine/python_tests.h"
 #include "conformance/test_image.h"
 #include "fixtures/backends/cluster/waiting.h"
+#include "fixtures/user/files/bounded_read.h"
 #include "fixtures/user/images/docker_config.h"
-#include "reference/api/codecs/plain_text.h"
 #include "reference/base/strings.h"
 #include "reference/containers/host_features.h"
 #include "reference/containers/registry/reference.h"
@@ -100,7 +100,7 @@ Result<std::vector<const Entry*>> SelectEntries(ConformOptions& options, const P
 // `worlds` narrows the selection to its behaviours.
 Status ReadWorlds(ConformOptions& options, std::vector<KeptWorld>& worlds) {
   runtime::posix::PosixEnv env({.name = "kubeproof"});
-  const Result<std::string> text = api::PlainText(env.disk().ReadAll(options.worlds), options.worlds);
+  const Result<std::string> text = ReadTextFrom(env.disk(), options.worlds);
   if (!text.ok()) return text.status();
   Result<std::vector<KeptWorld>> parsed = ParseWorlds(*text);
   if (!parsed.ok()) return {Code::kInvalidArgument, options.worlds + ": " + parsed.status().message()};

@@ -180,7 +180,7 @@ Status ReadPodPatch(ConformOptions& options) {
   const std::string& file = options.shape.pod_patch_file;
   if (file.empty()) return Status::Ok();
   if (options.backends[0] != Backend::kRemote) return Invalid("--pod-patch works only with --kubeconfig");
-  const Result<std::string> text = ReadFile(file);
+  const Result<std::string> text = ReadText(file);
   if (!text.ok()) return Invalid("--pod-patch: " + text.status().message());
   const Result<api::Value> patch = conformance::ParsePodPatch(*text);
   if (!patch.ok()) return Invalid("--pod-patch " + file + ": " + patch.status().message());

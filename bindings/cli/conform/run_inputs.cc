@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "conformance/engine/release_survey.h"
-#include "reference/api/codecs/plain_text.h"
+#include "fixtures/user/files/bounded_read.h"
 #include "reference/runtime/posix/posix_env.h"
 #include "reports/runs/baseline_file.h"
 
@@ -14,7 +14,7 @@ Status ExpectedFailures::Read(const ConformOptions& options, const conformance::
   has_builtin_ = options.expected_failures.empty();
   for (const std::string& path : {options.extra_expected_failures, options.expected_failures}) {
     if (path.empty()) continue;
-    const Result<std::string> text = api::PlainText(env.disk().ReadAll(path), path);
+    const Result<std::string> text = ReadTextFrom(env.disk(), path);
     if (!text.ok()) return text.status();
     auto list = conformance::ParseDeviations(path, *text, catalogue);
     if (!list.ok()) return list.status();

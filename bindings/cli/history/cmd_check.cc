@@ -11,6 +11,7 @@
 #include "bindings/cli/conclusion.h"
 #include "bindings/cli/dry_run.h"
 #include "bindings/cli/history/memory_bound.h"
+#include "fixtures/user/files/bounded_read.h"
 #include "fixtures/user/files/whole_file.h"
 #include "properties/checkers/linearizable.h"
 #include "properties/checkers/ties.h"
@@ -102,7 +103,7 @@ Status KeepOnlyKeys(const CheckFlags& flags, std::vector<history::Event>& events
 
 Result<history::Recording> Read(const CheckFlags& flags) {
   if (Status size = CheckHistorySize(flags.file, flags.events); !size.ok()) return size;
-  Result<std::string> text = ReadFile(flags.file);
+  Result<std::string> text = ReadAtMost(flags.file, LargestHistory(flags.events));
   if (!text.ok()) return text.status();
   if (text->empty()) return Status(Code::kInvalidArgument, flags.file + " is empty");
   Result<history::Recording> recording = ReadAs(*text, flags.format);

@@ -18,6 +18,7 @@
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/processes/job_pool.h"
 #include "reference/api/codecs/yaml.h"
+#include "reference/api/codecs/yaml_files.h"
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"
 #include "reference/base/wildcards.h"
@@ -56,7 +57,7 @@ std::string FileNameOf(const search::Counterexample& found) {
 
 Result<SavedFinding> ReadFinding(const std::string& path) {
   const Result<std::string> text = ReadText(path);
-  const Result<Value> saved = text.ok() ? api::ParseYaml(*text) : text.status();
+  const Result<Value> saved = text.ok() ? api::ParseYamlFile(*text) : text.status();
   const auto wrong = [&](const std::string& why) { return Status(Code::kInvalidArgument, path + ": " + why); };
   if (!saved.ok()) return wrong(saved.status().message());
   if ((*saved)["kind"] != Value(kKind) || (*saved)["apiVersion"] != Value(kVersion))

@@ -5,12 +5,11 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/json.h"
-#include "reference/api/codecs/plain_text.h"
-#include "reference/api/codecs/yaml.h"
+#include "reference/api/codecs/yaml_files.h"
 #include "reference/cel/json.h"
 #include "reference/cel/program.h"
-#include "reference/containers/kernel/files.h"
 
 namespace kp::cli {
 namespace {
@@ -26,9 +25,9 @@ struct CelFlags {
 // Makes the content of the file a variable.
 Status Add(const std::string& name, const std::string& file, cel::Environment& environment, cel::Variables& variables) {
   if (file.empty()) return Status::Ok();
-  const Result<std::string> text = api::PlainText(containers::ReadFile(file == "-" ? "/dev/stdin" : file), file);
+  const Result<std::string> text = ReadText(file == "-" ? "/dev/stdin" : file);
   if (!text.ok()) return text.status();
-  const Result<api::Value> object = api::ParseYaml(*text);
+  const Result<api::Value> object = api::ParseYamlFile(*text);
   if (!object.ok()) return Status(object.status().code(), file + ": " + object.status().message());
   environment.variables[name] = cel::Type();
   variables[name] = cel::Value::FromJson(*object);

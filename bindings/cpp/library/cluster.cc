@@ -8,7 +8,6 @@
 #include "fixtures/install/manifests.h"
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/kubeconfig/kubeconfig_login.h"
-#include "reference/api/codecs/plain_text.h"
 
 namespace kubeproof {
 namespace {
@@ -102,9 +101,7 @@ void Cluster::State::Apply(std::string_view yaml, const std::string& source) {
 
 void Cluster::Apply(std::string_view yaml) { state_->Apply(yaml, "the manifest"); }
 
-void Cluster::ApplyFile(const std::string& path) {
-  state_->Apply(Must(api::PlainText(kp::cli::ReadFile(path), path)), path);
-}
+void Cluster::ApplyFile(const std::string& path) { state_->Apply(Must(kp::cli::ReadText(path)), path); }
 
 Value Cluster::Get(const Ref& object) {
   const client::ObjectRef ref = state_->Resolve(object);

@@ -64,7 +64,7 @@ Value Value::OfDouble(double number) {
 Value Value::Parse(std::string_view text) {
   const std::vector<kp::api::Value> documents = Must(kp::api::ParseYamlDocuments(text));
   if (documents.size() > 1) throw Error("expected one document, but found " + std::to_string(documents.size()));
-  return ValueAccess::Wrap(Must(kp::api::ParseYaml(text)));
+  return ValueAccess::Wrap(documents.empty() ? kp::api::Value() : documents.front());
 }
 
 Value Value::operator[](std::string_view field) const { return ValueAccess::Wrap(ValueAccess::Unwrap(*this)[field]); }

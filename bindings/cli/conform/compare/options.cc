@@ -8,17 +8,18 @@
 #include "bindings/cli/judging_flags.h"
 #include "fixtures/install/manifests.h"
 #include "fixtures/options/flags.h"
+#include "fixtures/user/files/bounded_read.h"
 #include "properties/requests/fields/samples.h"
 #include "properties/requests/fields/sweep.h"
-#include "reference/api/codecs/plain_text.h"
 #include "reference/api/codecs/yaml.h"
+#include "reference/api/codecs/yaml_files.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {
 namespace {
 
 Result<std::string> Text(runtime::Disk& disk, const std::string& path) {
-  return path.empty() ? Result<std::string>(std::string()) : api::PlainText(disk.ReadAll(path), path);
+  return path.empty() ? Result<std::string>(std::string()) : ReadTextFrom(disk, path);
 }
 
 Status Invalid(const std::string& what) { return {Code::kInvalidArgument, what}; }
@@ -211,7 +212,7 @@ Result<CompareInputs> ReadCompareInputs(runtime::Disk& disk, const CompareOption
     return inputs;
   }
   Result<std::string> manifest = Text(disk, options.manifest);
-  Result<api::Value> object = manifest.ok() ? api::ParseYaml(*manifest) : manifest.status();
+  Result<api::Value> object = manifest.ok() ? api::ParseYamlFile(*manifest) : manifest.status();
   if (!object.ok()) return about(options.manifest, object.status());
   inputs.manifest = *std::move(object);
   if (!options.manifest.empty() && (inputs.manifest["apiVersion"].empty() || inputs.manifest["kind"].empty())) {
