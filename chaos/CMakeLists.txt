@@ -40,6 +40,7 @@ kp_script_test(hunt/operator/real hunt/operators/real/real_operators_test.py CAS
 kp_script_test(charts/manifests audit/charts/manifests_test.py)
 kp_script_test(charts/helm audit/charts/charts_test.py TIMEOUT 900 COST 60)
 kp_script_test(charts/repositories audit/charts/repositories_test.py TIMEOUT 900 COST 60)
+kp_script_test(charts/unreadable audit/charts/unreadable_test.py)
 kp_script_test(charts/exploration audit/charts/exploration_test.py TIMEOUT 900)
 kp_script_test(charts/irrelevant-edits audit/charts/irrelevant_edits_test.py)
 kp_script_test(charts/irrelevant-edits-1000 audit/charts/irrelevant_edits_test.py PEERS TIMEOUT 3600

@@ -7,7 +7,6 @@
 #include "chaos/audit/charts/explore/inquiry.h"
 #include "chaos/audit/charts/explore/samples.h"
 #include "chaos/audit/charts/inputs/paths.h"
-#include "chaos/audit/charts/inputs/result_or.h"
 #include "chaos/audit/charts/jobs.h"
 #include "fixtures/options/suggestion.h"
 #include "fixtures/user/files/whole_file.h"
@@ -34,13 +33,15 @@ std::set<std::string> SetOf(const Value& list) {
 }
 
 // Helm itself merges the files and parses the flags.
-Value GivenValues(const fixtures::HelmChart& chart, const std::string& scratch) {
+Result<Value> GivenValues(const fixtures::HelmChart& chart, const std::string& scratch) {
   if (chart.values_files.empty() && chart.settings.empty() && chart.flags.empty()) return Value::EmptyObject();
   fixtures::HelmChart echo = chart;
   echo.path = ParentOf(ParentOf(NewDirectoryIn(NewDirectoryIn(scratch) + "/templates")));
   (void)cli::WriteFile(echo.path + "/Chart.yaml", "{apiVersion: v2, name: echo, version: 1.0.0}");
   (void)cli::WriteFile(echo.path + "/templates/all.yaml", "items: [{{ toJson .Values }}]");
-  return Or(api::ParseYaml(Or(fixtures::RunHelm(fixtures::ChartArguments("template", "echo", echo)))))["items"][0];
+  const auto text = fixtures::RunHelm(fixtures::ChartArguments("template", "echo", echo));
+  const auto echoed = text.ok() ? api::ParseYaml(*text) : text.status();
+  return echoed.ok() ? (*echoed)["items"][0] : echoed;
 }
 
 // The outermost keys that the defaults lack come first. Below an empty default, the keys are the user's to choose.
@@ -61,11 +62,11 @@ void AddGiven(const Value& given, const Value& defaults, ValuePath path, std::de
 class Explorer {
  public:
   Explorer(const Release& release, const Neighbours& neighbours, const LifeOptions& life,
-           const ExplorationOptions& options)
+           const ExplorationOptions& options, Value given)
       : options_(options),
         end_(clock_.Now() + options.budget),
         chart_(ChartText::Read(release.current.chart.path, life.scratch)),
-        given_(GivenValues(release.current.chart, life.scratch)),
+        given_(std::move(given)),
         values_(Merged(chart_.defaults.is_null() ? Value::EmptyObject() : chart_.defaults, given_)),
         all_(options.varies ? VariationsOf(chart_, values_) : std::vector<Variation>()),
         trials_(release, neighbours, life, chart_, values_, options.depth) {}
@@ -263,7 +264,9 @@ class Explorer {
 
 Result<Exploration> Explore(const Release& release, const Neighbours& neighbours, const LifeOptions& life,
                             const ExplorationOptions& options) {
-  return Explorer(release, neighbours, life, options).Run();
+  const Result<Value> given = GivenValues(release.current.chart, life.scratch);
+  if (!given.ok()) return given.status();
+  return Explorer(release, neighbours, life, options, *given).Run();
 }
 
 }  // namespace kp::chaos::charts

@@ -53,10 +53,17 @@ void AddParts(const Value& kustomization, const std::string& directory, Reach& r
       const std::string path = Below(directory, part.str());
       if (IsUrl(part.str()) && part.str().find('\n') == std::string::npos) reach.remote = WithoutLogin(part.str());
       if (!fixtures::KustomizationFile(path).empty()) reach.Add(path);
+      if (Exists(path) && !IsDirectory(path)) reach.manifests.insert(path);
       if (!std::string_view(list).ends_with("ors") && !std::string_view(list).ends_with("ers")) continue;
       const Value plugin = Exists(path) ? YamlOf(path) : Or(api::ParseYaml(part.str()));
       reach.has_plugins |= plugin.Has("apiVersion") && plugin["apiVersion"] != Value("builtin");
       AddNamedFiles(plugin, directory, reach);
+    }
+  }
+  for (const char* list : {"patches", "patchesStrategicMerge", "patchesJson6902"}) {
+    for (const Value& patch : kustomization[list].items()) {
+      const std::string path = Below(directory, std::string(patch["path"].AsString(patch.AsString())));
+      if (Exists(path) && !IsDirectory(path)) reach.manifests.insert(path);
     }
   }
   for (const Value& chart : kustomization["helmCharts"].items()) {
@@ -121,6 +128,7 @@ std::string CauseOf(const std::string& error, const std::string& mirror) {
 void Reach::Add(const std::string& path) {
   const std::string file = fixtures::KustomizationFile(path);
   if (!file.empty()) {
+    manifests.insert(file);
     if (files.insert(cli::Absolute(file)).second) AddParts(YamlOf(file), path, *this);
   } else if (!IsDirectory(path)) {
     files.insert(cli::Absolute(path));

@@ -12,8 +12,9 @@ namespace kp::chaos::charts {
 
 // What a build reads, as far as the kustomization files tell.
 struct Reach {
-  std::set<std::string> files;  // absolute
-  std::string remote;           // a base or a chart that must be fetched
+  std::set<std::string> files;      // absolute
+  std::set<std::string> manifests;  // the kustomizations, resources and patches among them, which must be YAML
+  std::string remote;               // a base or a chart that must be fetched
   bool has_charts = false;
   bool has_plugins = false;
 

@@ -5,7 +5,10 @@
 #include <filesystem>
 
 #include "chaos/audit/charts/inputs/result_or.h"
+#include "fixtures/user/files/bounded_read.h"
 #include "fixtures/user/files/whole_file.h"
+#include "reference/api/codecs/input_size.h"
+#include "reference/api/codecs/plain_text.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 
@@ -90,8 +93,24 @@ bool MatchesGlob(std::string_view pattern, std::string_view path, Star star) {
   }
 }
 
-api::Value YamlOf(const std::string& file) { return Or(api::ParseYaml(TextOf(file))); }
-std::string TextOf(const std::string& file) { return Or(cli::ReadText(file)); }
+Result<api::Value> ReadYaml(const std::string& file) {
+  if (!Exists(file)) return api::Value();
+  const Result<std::string> text = cli::ReadText(file);
+  if (!text.ok()) return Status(Code::kInvalidArgument, text.status().message());
+  const auto documents = api::ParseYamlDocuments(*text);
+  if (!documents.ok()) return Status(Code::kInvalidArgument, file + ": " + documents.status().message());
+  return documents->empty() ? api::Value() : documents->front();
+}
+
+api::Value YamlOf(const std::string& file) {
+  const Result<api::Value> document = api::ParseYaml(TextOf(file));
+  return document.ok() ? *document : api::Value();
+}
+
+std::string TextOf(const std::string& file) {
+  const Result<std::string> bytes = cli::ReadAtMost(file, api::kLargestInput);
+  return bytes.ok() ? Or(api::PlainText(bytes, file), *bytes) : "";
+}
 
 std::string NewDirectoryIn(const std::string& directory) {
   std::error_code error;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "reference/api/value.h"
+#include "reference/base/status.h"
 
 namespace kp::chaos::charts {
 
@@ -28,8 +29,12 @@ std::vector<std::string> LinkedDirectoriesIn(const std::string& directory);
 enum class Star : unsigned char { kStays, kCrossesDirectories };
 bool MatchesGlob(std::string_view pattern, std::string_view path, Star star = Star::kStays);
 
-// The first document, or null.
+// The first document, or null if there is no such file. The error names the file.
+Result<api::Value> ReadYaml(const std::string& file);
+// A look at a file of a chart or a kustomization before it is built. It is null if the file cannot be parsed, which the
+// build or UnreadablePartsOf then reports. Use ReadYaml for any other file.
 api::Value YamlOf(const std::string& file);
+// The content of a file in which to search, even if it is not valid text.
 std::string TextOf(const std::string& file);
 // Creates a directory with an unused name.
 std::string NewDirectoryIn(const std::string& directory);

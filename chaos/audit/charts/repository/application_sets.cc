@@ -3,7 +3,6 @@
 #include <cctype>
 
 #include "chaos/audit/charts/inputs/paths.h"
-#include "chaos/audit/charts/inputs/result_or.h"
 #include "chaos/audit/charts/repository/declared.h"
 #include "chaos/audit/charts/repository/go_templates.h"
 #include "reference/api/codecs/yaml.h"
@@ -65,7 +64,8 @@ Value Filled(const Value& value, const Value& flat) {
 
 class Generators {
  public:
-  Generators(const Entry& entry, const Context& context) : spec_(entry.object["spec"]), context_(context) {}
+  Generators(const Entry& entry, const Context& context)
+      : entry_(entry), spec_(entry.object["spec"]), context_(context) {}
 
   Result<Rows> Evaluate(const Value& document, const Rows& rows) const {
     if (spec_["goTemplate"].AsBool()) return EvaluateTemplates(document, rows, context_.fetching.scratch);
@@ -84,14 +84,36 @@ class Generators {
 
   // The clusters are registered elsewhere, so a stand-in has been used.
   bool has_guessed() const { return has_guessed_; }
+  // The mistake in the input that has made the generators fail, if there is one.
+  const Status& unreadable() const { return unreadable_; }
+
+  Result<Rows> ApplicationsOf(const Value& document, const Rows& rows) {
+    auto documents = Evaluate(document, rows);
+    for (size_t i = 0; documents.ok() && i < documents->size(); ++i) {
+      Value& each = (*documents)[i];
+      const Result<Value> patch = api::ParseYaml(each["templatePatch"].AsString());
+      if (!patch.ok() || !(patch->is_object() || patch->is_null()))
+        return Unreadable("templatePatch: " + (patch.ok() ? "expected a mapping" : patch.status().message()));
+      each = patch->is_null() ? each["template"] : api::ApplyMergePatch(each["template"], *patch);
+    }
+    return documents;
+  }
 
  private:
+  // If the text was made from a stand-in, that may be the cause.
+  Status Unreadable(const std::string& what) {
+    if (!has_guessed_) unreadable_ = ErrorIn(entry_, what);
+    return {Code::kNotFound, what};
+  }
+
   Result<Rows> Generate(const Value& generator) {
     if (generator.Has("list")) {
       const Value& list = generator["list"];
-      const Value more = Or(api::ParseYaml(list["elementsYaml"].AsString()));
+      const Result<Value> more = api::ParseYaml(list["elementsYaml"].AsString());
+      if (!more.ok() || !(more->is_array() || more->is_null()))
+        return Unreadable("elementsYaml: " + (more.ok() ? "expected a list" : more.status().message()));
       Rows rows(list["elements"].items().begin(), list["elements"].items().end());
-      rows.insert(rows.end(), more.items().begin(), more.items().end());
+      rows.insert(rows.end(), more->items().begin(), more->items().end());
       return rows;
     }
     if (generator.Has("git")) return WithValues(generator["git"], OfGit(generator["git"]));
@@ -131,7 +153,7 @@ class Generators {
     return is_selected;
   }
 
-  Result<Rows> OfGit(const Value& git) const {
+  Result<Rows> OfGit(const Value& git) {
     const bool has_files = !git["files"].empty();
     const Value& patterns = git[has_files ? "files" : "directories"];
     const std::string first = patterns[0]["path"].str();
@@ -152,8 +174,9 @@ class Generators {
                                      : PathOf(ParentOf(path))
                                            .With("filename", FileName(path))
                                            .With("filenameNormalized", Normalized(FileName(path)));
-      const Value content = has_files ? YamlOf(Below(root, path)) : Value();
-      const Value contents = content.is_array() ? content : api::Arr({content});
+      const Result<Value> content = has_files ? ReadYaml(Below(root, path)) : Value();
+      if (!content.ok()) return unreadable_ = content.status();
+      const Value contents = content->is_array() ? *content : api::Arr({*content});
       const std::string prefix = git["pathParamPrefix"].str();
       for (const Value& row : contents.items())
         rows.push_back(prefix.empty() ? row.With("path", place) : row.With({prefix, "path"}, place));
@@ -221,9 +244,11 @@ class Generators {
     return rows;
   }
 
+  const Entry& entry_;
   const Value& spec_;
   const Context& context_;
   bool has_guessed_ = false;
+  Status unreadable_;
 };
 
 }  // namespace
@@ -239,21 +264,19 @@ std::vector<Declared> ReadApplicationSet(const Entry& entry, const Context& cont
         document = api::ApplyMergePatch(document, Obj({{"template", settings["template"]}}));
     }
     const auto rows = generators.Run(generator);
-    const auto documents = rows.ok() ? generators.Evaluate(document, *rows) : rows;
+    const auto documents = rows.ok() ? generators.ApplicationsOf(document, *rows) : rows;
     if (!documents.ok()) {
       all.push_back({{.title = entry.name(),
                       .deployment = {.tool = Deployment::Tool::kArgo},
                       .id = "ApplicationSet/" + entry.name(),
                       .declaration = entry}});
+      if (!generators.unreadable().ok()) all.back().Unreadable(generators.unreadable());
       all.back().NotAtHand(documents.status().message());
       continue;
     }
     for (const Value& each : *documents) {
-      const Value patch = Or(api::ParseYaml(each["templatePatch"].AsString()));
       Entry application = entry;
-      application.object = (patch.is_object() ? api::ApplyMergePatch(each["template"], patch) : each["template"])
-                               .With("apiVersion", entry.object["apiVersion"])
-                               .With("kind", "Application");
+      application.object = each.With("apiVersion", entry.object["apiVersion"]).With("kind", "Application");
       application.has_stand_ins |= generators.has_guessed();
       if (generators.has_guessed()) ReplacePlaceholders(application);
       all.push_back(ReadApplication(application, context));

@@ -3,10 +3,10 @@
 #include <cctype>
 
 #include "chaos/audit/charts/inputs/paths.h"
-#include "chaos/audit/charts/inputs/result_or.h"
 #include "chaos/audit/charts/repository/declared.h"
 #include "fixtures/install/kustomize.h"
 #include "fixtures/install/manifests.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 
@@ -57,17 +57,20 @@ void AddIgnored(const Value& rule, std::vector<IgnoredField>& ignored) {
   if (!rule["managedFieldsManagers"].empty()) add({"spec", "replicas"});
 }
 
-void AddIgnoredEverywhere(const Context& context, std::vector<IgnoredField>& ignored) {
+void AddIgnoredEverywhere(const Context& context, Declared& declared) {
   const Entry* settings = context.cluster.Find("ConfigMap", "", "argocd-cm");
   for (const auto& [key, text] : settings == nullptr ? api::View<api::Member>() : settings->object["data"].members()) {
     std::string_view of = key.text();
     if (!ConsumePrefix(of, "resource.customizations.ignoreDifferences.")) continue;
     const size_t kind = of.find('_') + 1;
-    AddIgnored(Or(api::ParseYaml(text.AsString())).With("kind", of == "all" ? "" : of.substr(kind)), ignored);
+    const Result<Value> rule = api::ParseYaml(text.AsString());
+    if (!rule.ok())
+      return declared.Unreadable(ErrorIn(*settings, std::string(key.text()) + ": " + rule.status().message()));
+    AddIgnored(rule->With("kind", of == "all" ? "" : of.substr(kind)), declared.release.deployment.ignored);
   }
 }
 
-Deployment DeploymentOf(const Entry& entry, const Context& context) {
+Deployment DeploymentOf(const Entry& entry) {
   const Value& spec = entry.object["spec"];
   const auto has = [&](const char* option) {
     return std::ranges::count(spec["syncPolicy"]["syncOptions"].items(), Value(option)) > 0;
@@ -83,7 +86,6 @@ Deployment DeploymentOf(const Entry& entry, const Context& context) {
       .replaces = has("Replace=true"),
       .respects_ignored = has("RespectIgnoreDifferences=true")};
   for (const Value& rule : spec["ignoreDifferences"].items()) AddIgnored(rule, deployment.ignored);
-  AddIgnoredEverywhere(context, deployment.ignored);
   return deployment;
 }
 
@@ -128,7 +130,9 @@ class Application {
   void AddLocal(Value source, const std::string& place) {
     for (const std::string& file :
          {std::string("/.argocd-source.yaml"), "/.argocd-source-" + entry_.name() + ".yaml"}) {
-      if (const Value overrides = YamlOf(place + file); overrides.is_object()) source = Merged(source, overrides);
+      const Result<Value> overrides = ReadYaml(place + file);
+      if (!overrides.ok()) return declared_.Unreadable(overrides.status());
+      if (overrides->is_object()) source = Merged(source, *overrides);
     }
     if (declared_.release.current.path.empty()) declared_.release.current.path = place;
     const Value& directory = source["directory"];
@@ -140,27 +144,27 @@ class Application {
     if (found.form == Source::Form::kChart)
       return AddChart(source, found, context_.tree.RootOf(source["repoURL"].str(), source["path"].str()));
     if (found.form == Source::Form::kKustomization) found.overlay = OverlayOf(source["kustomize"], place);
-    if (found.form == Source::Form::kFiles) found.paths = FilesOf(source["directory"], place);
+    if (found.form == Source::Form::kFiles) SelectFiles(source["directory"], place, found);
     declared_.sources.push_back(found);
   }
 
   // Argo CD compiles these patterns without a separator, so * also matches a slash.
-  Words FilesOf(const Value& directory, const std::string& place) {
+  void SelectFiles(const Value& directory, const std::string& place, Source& source) {
     const auto matches = [](const std::string& pattern, const std::string& path) {
       return MatchesGlob(pattern, path, Star::kCrossesDirectories);
     };
-    Words files;
+    source.paths.clear();
     for (const std::string& file : directory["recurse"].AsBool() ? FilesBelow(place) : ChildrenOf(place)) {
       const std::string path = Relative(file, place);
       if ((!directory["include"].empty() && !matches(directory["include"].str(), path)) ||
-          matches(directory["exclude"].str(), path))
+          matches(directory["exclude"].str(), path) ||
+          (cli::IsManifest(file) && TextOf(file).contains("+argocd:skip-file-rendering"))) {
+        source.ignored.push_back(file);
         continue;
-      if (file.ends_with(".jsonnet")) files.push_back(file);
+      }
       if (file.ends_with(".jsonnet")) declared_.NotAtHand("it is written in Jsonnet");
-      if (cli::IsManifest(file) && TextOf(file).find("+argocd:skip-file-rendering") == std::string::npos)
-        files.push_back(file);
+      if (file.ends_with(".jsonnet") || cli::IsManifest(file)) source.paths.push_back(file);
     }
-    return files;
   }
 
   static Value ImageOf(const std::string& text) {
@@ -173,7 +177,7 @@ class Application {
     return digest == std::string::npos ? changed : changed.With("digest", image.substr(digest + 1));
   }
 
-  static Value OverlayOf(const Value& options, const std::string& place) {
+  Value OverlayOf(const Value& options, const std::string& place) {
     Value overlay = Value::EmptyObject();
     const auto add = [&](std::string_view list, const Value& item) {
       overlay = overlay.With(list, overlay[list].Append(item));
@@ -189,9 +193,11 @@ class Application {
     for (const Value& image : options["images"].items()) add("images", ImageOf(image.str()));
     for (const Value& each : options["replicas"].items())
       add("replicas", each.With("count", ParseInt(Spelled(each["count"])).value_or(1)));
-    for (const Value& patch : options["patches"].items())
-      add("patches",
-          patch.Has("path") ? patch.Without("path").With("patch", TextOf(Below(place, patch["path"].str()))) : patch);
+    for (const Value& patch : options["patches"].items()) {
+      const auto text = patch.Has("path") ? cli::ReadText(Below(place, patch["path"].str())) : patch["patch"].str();
+      text.ok() ? add("patches", patch.Without("path").With("patch", *text))
+                : declared_.Unreadable(ErrorIn(entry_, text.status().message()));
+    }
     for (const Value& component : options["components"].items()) {
       const std::string path = Below(place, component.str());
       if (Exists(path) || !options["ignoreMissingComponents"].AsBool()) add("components", path);
@@ -274,11 +280,12 @@ class Application {
 
 Declared ReadApplication(const Entry& entry, const Context& context) {
   Declared declared{{.title = entry.name(),
-                     .deployment = DeploymentOf(entry, context),
+                     .deployment = DeploymentOf(entry),
                      .cluster = ClusterOf(entry.object["spec"]["destination"]),
                      .id = "Application/" + entry.name(),
                      .declaration = entry}};
   if (entry.has_stand_ins) declared.release.doubt = "some of its settings are made elsewhere";
+  AddIgnoredEverywhere(context, declared);
   Application(entry, context, declared).Read();
   return declared;
 }

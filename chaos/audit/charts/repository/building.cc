@@ -7,8 +7,10 @@
 #include "chaos/audit/charts/inputs/result_or.h"
 #include "chaos/audit/charts/jobs.h"
 #include "chaos/audit/charts/repository/loose_files.h"
+#include "fixtures/user/files/bounded_read.h"
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/secrets/sources.h"
+#include "reference/api/codecs/input_size.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/schema.h"
@@ -38,7 +40,7 @@ std::string DigestOf(const Declared& declared) {
   const auto add = [&](const std::string& text) { digest.Add(std::to_string(text.size()) + ":" + text); };
   for (const std::string& file : FilesOf(source)) {
     add(source.remote ? FileName(file) : Relative(file, source.paths.front()));
-    add(Or(cli::ReadFile(file)));
+    add(Or(cli::ReadAtMost(file, api::kLargestInput)));
   }
   for (const ValuesLayer& layer : source.values)
     add(layer.is_in_chart ? layer.file : TextOf(layer.file) + api::ToJson(layer.content));
@@ -131,7 +133,6 @@ class Building {
     for (const std::string& path : source.paths) {
       const LooseFile file = ReadLooseFile(path, ns);
       if (!file.error.ok()) return file.error;
-      if (!file.syntax.ok() && TextOf(path).find("apiVersion:") != std::string::npos) return file.syntax;
       Append({file.entries});
     }
     return Status::Ok();
@@ -139,10 +140,11 @@ class Building {
 
   Status AddValues(const ValuesLayer& layer, const std::string& chart) {
     const std::string file = layer.is_in_chart ? Below(chart, layer.file) : layer.file;
-    const auto text = file.empty() ? Result<std::string>("") : cli::ReadFile(file);
-    if (!text.ok())
+    if (!file.empty() && !Exists(file))
       return layer.is_optional ? Status::Ok()
                                : Status(Code::kInvalidArgument, "its values file " + file + " does not exist");
+    const auto text = file.empty() ? Result<std::string>("") : cli::ReadText(file);
+    if (!text.ok()) return {Code::kInvalidArgument, text.status().message()};
     const auto written = file.empty() ? layer.content : api::ParseYaml(*text);
     written.ok() ? cli::HideCredentialsIn(*written) : cli::HideCredentialsInLines(*text);
     const bool is_encrypted = written.ok() && Decrypted(*written) != *written;
@@ -246,7 +248,7 @@ void Finish(Declared& declared, const BuildOptions& options) {
   PlaceFiles(declared, version.manifest);
   for (const Source& source : declared.release.trouble.ok() ? std::vector<Source>() : declared.sources) {
     for (const std::string& file : FilesOf(source))
-      version.digest_of_files += HexEncode(Sha1(FileName(file) + Or(cli::ReadFile(file))));
+      version.digest_of_files += HexEncode(Sha1(FileName(file) + Or(cli::ReadAtMost(file, api::kLargestInput))));
   }
   for (const Source& source : declared.sources) {
     if (source.form == Source::Form::kKustomization && IsDirectory(source.paths.front())) {

@@ -57,6 +57,10 @@ std::string Setting(const std::string& key, const std::string& value) {
   return key + "=" + escaped;
 }
 
+Status ErrorIn(const Entry& entry, const std::string& what) {
+  return {Code::kInvalidArgument, (entry.file.empty() ? "" : entry.file + ": ") + entry.ToString() + ": " + what};
+}
+
 std::string Spelled(const Value& value) {
   return value.is_string() || value.is_null() ? value.str() : api::ToJson(value);
 }

@@ -34,6 +34,7 @@ struct Source {
   std::string release = {};                     // if it differs from that of the deployment
   api::Value overlay = {};                      // the fields of a kustomization around the resources
   std::vector<api::Value> post_renderers = {};  // such overlays for the output of a chart
+  std::vector<std::string> ignored = {};        // the files that the declaration excludes
 };
 
 struct Declared {
@@ -42,8 +43,15 @@ struct Declared {
   std::optional<Variables> variables = {};
   // It refers to an object that its cluster does not have so far.
   bool lacks_input = false;
+  bool is_excluded = false;
+  // The first text that the declaration needs and that cannot be parsed.
+  Status unreadable = {};
 
   Declared& NotAtHand(std::string why) { return Fails({Code::kNotFound, std::move(why)}); }
+  void Unreadable(const Status& error) {
+    if (unreadable.ok()) unreadable = error;
+    NotAtHand("its input cannot be read");
+  }
   Declared& Fails(Status status) {
     if (release.trouble.ok()) release.trouble = std::move(status);
     return *this;
@@ -88,6 +96,8 @@ Source SourceAt(const std::string& path);
 std::optional<std::string> DataOf(const Entry& entry, const std::string& key);
 // Escapes a value for Helm's --set.
 std::string Setting(const std::string& key, const std::string& value);
+// An input error that names the object and its file.
+Status ErrorIn(const Entry& entry, const std::string& what);
 // The text of a scalar.
 std::string Spelled(const api::Value& value);
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "chaos/audit/charts/inputs/paths.h"
-#include "chaos/audit/charts/inputs/result_or.h"
 #include "chaos/audit/charts/repository/declared.h"
 #include "chaos/audit/charts/repository/loose_files.h"
 #include "fixtures/install/kustomize.h"
@@ -91,8 +90,8 @@ bool IsIgnored(const std::string& path, const std::string& lines) {
   return is_ignored;
 }
 
-// Source: fluxcd/pkg, kustomize/kustomize_generator.go. Flux fails for a file that is no manifest, which is left out
-// here.
+// Source: fluxcd/pkg, kustomize/kustomize_generator.go. Flux also fails for valid YAML that is no manifest, which is
+// left out here.
 void AddResources(const std::string& directory, const std::function<bool(const std::string&)>& is_ignored,
                   std::vector<std::string>& resources) {
   if (const std::string file = fixtures::KustomizationFile(directory); !file.empty())
@@ -181,6 +180,19 @@ void AddReferencedChart(const Entry& entry, const Context& context, Declared& de
                                      version == "latest" ? "" : version, spec["insecure"].AsBool()};
 }
 
+// Helm merges the documents of a values file.
+Result<Value> ValuesIn(const std::string& text) {
+  const auto documents = api::ParseYamlDocuments(text);
+  if (!documents.ok())
+    return Status(Code::kInvalidArgument, "its values are not valid YAML: " + documents.status().message());
+  Value values;
+  for (const Value& document : *documents) {
+    if (!document.is_object()) return Status(Code::kInvalidArgument, "its values are not a mapping");
+    values = Merged(values, document);
+  }
+  return values;
+}
+
 void AddValues(const Entry& entry, const Context& context, Declared& declared) {
   Source& source = declared.sources.front();
   for (const Value& reference : entry.object["spec"]["valuesFrom"].items()) {
@@ -188,7 +200,11 @@ void AddValues(const Entry& entry, const Context& context, Declared& declared) {
     const auto text =
         holder == nullptr ? std::nullopt : DataOf(*holder, std::string(reference["valuesKey"].AsString("values.yaml")));
     declared.lacks_input |= holder == nullptr;
-    const Value values = Decrypted(Or(api::ParseYaml(text.value_or(""))));
+    const bool is_document = text && reference["targetPath"].empty();
+    const Result<Value> parsed = is_document ? ValuesIn(*text) : Value();
+    // A stand-in for encrypted or substituted text may be the cause.
+    if (!parsed.ok() && !HasStandIn(*text)) declared.Unreadable(ErrorIn(*holder, parsed.status().message()));
+    const Value values = parsed.ok() ? Decrypted(*parsed) : Value();
     if (!reference["targetPath"].empty()) {
       source.settings.push_back(Setting(reference["targetPath"].str(), text.value_or(kStandIn)));
     } else if (values.is_object()) {

@@ -73,8 +73,12 @@ class Follower {
       const auto is_excluded = [&](const Source& source) {
         return !source.paths.empty() && IsExcluded(source.paths.front(), options_.excluded);
       };
-      if (IsExcluded(release.declaration.file, options_.excluded) || std::ranges::any_of(declared.sources, is_excluded))
+      if (IsExcluded(release.declaration.file, options_.excluded) ||
+          std::ranges::any_of(declared.sources, is_excluded)) {
         release.trouble = {Code::kNotFound, "it is excluded"};
+        declared.is_excluded = true;
+        declared.unreadable = {};
+      }
       round_.push_back(std::move(declared));
     }
     return true;

@@ -46,6 +46,12 @@ void AddNamedFiles(const std::string& file, std::set<std::string>& files, int de
   }
 }
 
+std::set<std::string> NamedFilesOf(const std::string& path) {
+  std::set<std::string> named;
+  for (const std::string& file : IsDirectory(path) ? FilesBelow(path) : std::vector{path}) AddNamedFiles(file, named);
+  return named;
+}
+
 Source SourceOf(const Value& release, const Value& state, const std::string& directory) {
   const std::string chart = release["chart"].str();
   const std::string local = chart.starts_with('/') ? chart : Below(directory, chart);
@@ -156,11 +162,14 @@ Result<std::vector<Declared>> Build(const std::string& path, const std::string& 
                                           {"HELMFILE_CACHE_HOME", scratch + "/cache"},
                                           {"HELMFILE_UPGRADE_NOTICE_DISABLED", "true"}});
   if (text.status().code() == Code::kNotFound) return Status(Code::kNotFound, "it needs helmfile in the PATH");
-  // Other errors may be due to the variables, the plugins or the functions that helmfile lacks here.
-  const bool is_malformed = TextOf(path).find("{{") == std::string::npos && !api::ParseYamlDocuments(TextOf(path)).ok();
-  if (!text.ok())
+  if (!text.ok()) {
+    // The names of templates end with .gotmpl. Other errors may be due to the variables, the plugins or the functions
+    // that helmfile lacks here.
+    const bool is_malformed = std::ranges::any_of(
+        NamedFilesOf(path), [](const std::string& file) { return cli::IsManifest(file) && !ReadYaml(file).ok(); });
     return Status(is_malformed ? Code::kInvalidArgument : Code::kNotFound,
                   "helmfile fails: " + std::string(Trim(text.status().message())));
+  }
   constexpr std::string_view kStart = "#  Source: ";
   std::vector<Declared> all;
   for (size_t at = text->find(kStart); at != std::string::npos; at = text->find("\n" + std::string(kStart), at + 1)) {
@@ -181,8 +190,7 @@ Result<std::vector<Declared>> Build(const std::string& path, const std::string& 
 
 std::vector<Declared> ReadHelmfile(const std::string& path, const Tree& tree, const std::string& scratch,
                                    std::set<std::string>& files) {
-  std::set<std::string> named;
-  for (const std::string& file : IsDirectory(path) ? FilesBelow(path) : std::vector{path}) AddNamedFiles(file, named);
+  const std::set<std::string> named = NamedFilesOf(path);
   std::set<std::string> near = named;
   for (const std::string& file : FilesBelow(ParentOf(path))) {
     if (cli::IsManifest(file) || file.ends_with(".gotmpl")) near.insert(file);

@@ -48,7 +48,10 @@ class Search {
     if (MetadataOf(path)["type"] == Value("library")) return AddUsers(path);
     if (IsChart(path)) return void(found_.charts.insert(path));
     if (IsHelmfile(path)) return void(found_.helmfiles.insert(path));
-    if (!IsDirectory(path)) return found_.files.push_back(ReadLooseFile(path, ns_));
+    std::error_code error;
+    // Reading a directory that cannot be listed gives the reason.
+    if (const std::filesystem::directory_iterator listing(path, error); error)
+      return found_.files.push_back(ReadLooseFile(path, ns_));
     const std::string kustomization = KustomizationFile(path);
     if (!kustomization.empty()) found_.kustomizations.insert(path);
     for (const std::string& child : ChildrenOf(path)) {
@@ -66,9 +69,8 @@ class Search {
       if (IsTemplateFile(path)) found_.skipped[path] = "its name does not end with .yaml, .yml or .json";
     } else if (name.starts_with('.')) {
       if (!cli::ManifestsBelow(path).empty()) found_.skipped[path] = "it is hidden; name it to audit it";
-    } else if (is_directory ? std::filesystem::is_symlink(path, error)
-                            : !std::filesystem::is_regular_file(path, error)) {
-      found_.skipped[path] = is_directory ? "it is a link to a directory" : "it cannot be read";
+    } else if (is_directory ? std::filesystem::is_symlink(path, error) : std::filesystem::is_other(path, error)) {
+      found_.skipped[path] = is_directory ? "it is a link to a directory" : "it is not a regular file";
     } else if (is_directory && IsForTests(path) && !IsChart(path) && KustomizationFile(path).empty()) {
       if (!cli::ManifestsBelow(path).empty())
         found_.skipped[path] = "it has tests or other projects; name it to audit it";
@@ -136,9 +138,6 @@ Result<Inventory> TakeInventory(const std::vector<std::string>& paths, const std
     if (!chart.empty() && ParentOf(path) == chart && name.starts_with("values") && name != "values.yaml" &&
         (name.ends_with(".yaml") || name.ends_with(".yml")))
       inventory.values[chart].insert(path);
-  }
-  for (LooseFile& file : inventory.files) {
-    if (inventory.named.contains(file.path) && !file.syntax.ok()) file.error = file.syntax;
   }
   return inventory;
 }

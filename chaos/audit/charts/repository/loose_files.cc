@@ -44,30 +44,15 @@ bool IsOfAnotherTool(const Entry& entry) {
              kTools, [&](std::string_view tool) { return group == tool || group.ends_with("." + std::string(tool)); });
 }
 
-bool IsTemplate(const std::string& text) {
-  return std::ranges::any_of(std::array{"{{", "{%", "%{", "\n${", "  ${", "[${", "<%", "#@"},
-                             [&](const char* mark) { return text.find(mark) != std::string::npos; });
-}
-
-bool LooksLikeManifest(const std::string& text) {
-  return ("\n" + text).find("\napiVersion:") != std::string::npos && ("\n" + text).find("\nkind:") != std::string::npos;
-}
-
-// "name: {{ name }}" is valid YAML, in which the value is a mapping whose key is a mapping.
-bool HasUnquotedPlaceholder(const Value& value) {
-  return std::ranges::any_of(value.items(), HasUnquotedPlaceholder) ||
-         std::ranges::any_of(value.members(), [](const api::Member& each) {
-           return each.key.text().starts_with('{') || HasUnquotedPlaceholder(each.value);
-         });
-}
-
 void AddObject(const Value& document, const std::string& ns, LooseFile& file) {
   const Value object = Decrypted(document);
   const Value& own = object["metadata"]["namespace"];
   Entry entry{object, file.path == "-" ? "" : file.path, own.empty() ? ns : own.str()};
   const bool is_meant = IsBuiltInKind(object["kind"]);
   if (object["kind"].empty() || object["apiVersion"].empty() || HasStandIn(object["kind"])) {
-    if (object.Has("metadata") && (is_meant || (object.Has("apiVersion") && object["kind"].empty())))
+    const bool lacks_one =
+        object["kind"].empty() ? object.Has("apiVersion") : object["apiVersion"].empty() && object.Has("spec");
+    if (object.Has("metadata") && (is_meant || lacks_one))
       file.error = {Code::kInvalidArgument, file.path + ": an object needs an apiVersion and a kind"};
   } else if (IsOfAnotherTool(entry)) {
     file.why_none = "it has the settings of another tool";
@@ -117,25 +102,15 @@ void Divide(const std::string& directory, const Files& files, bool is_top, std::
 }  // namespace
 
 LooseFile ReadLooseFile(const std::string& path, const std::string& ns) {
-  constexpr size_t kLarge = 100'000;
   LooseFile file{.path = path, .why_none = "it has no Kubernetes object"};
   const Result<std::string> text = cli::ReadText(path == "-" ? "/dev/stdin" : path);
-  if (!text.ok()) {
-    file.syntax = {Code::kInvalidArgument, path + ": " + text.status().message()};
-    file.why_none = "it cannot be read";
+  const auto objects = text.ok() ? cli::ObjectsIn(*text) : text.status();
+  if (!objects.ok()) {
+    file.error = {Code::kInvalidArgument, (text.ok() ? path + ": " : "") + objects.status().message()};
+    file.is_unreadable = true;
     return file;
   }
-  if (text->size() > kLarge && text->find("apiVersion") == std::string::npos) return file;
-  const auto objects = cli::ObjectsIn(*text);
-  if (!objects.ok()) file.syntax = {Code::kInvalidArgument, path + ": " + objects.status().message()};
-  if (IsTemplate(*text) && (!objects.ok() || std::ranges::any_of(*objects, HasUnquotedPlaceholder))) {
-    file.why_none = "it is a template of another tool";
-  } else if (!objects.ok()) {
-    file.why_none = "it is not valid YAML or JSON, and does not look like a manifest";
-    if (LooksLikeManifest(*text)) file.error = file.syntax;
-  } else {
-    for (const Value& object : *objects) AddObject(object, ns, file);
-  }
+  for (const Value& object : *objects) AddObject(object, ns, file);
   if (!file.error.ok()) file.entries.clear();
   return file;
 }

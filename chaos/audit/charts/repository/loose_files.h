@@ -11,9 +11,9 @@ namespace kp::chaos::charts {
 struct LooseFile {
   std::string path;
   std::vector<Entry> entries = {};
-  Status error = {};          // it is meant to be a manifest, but is wrong
+  Status error = {};          // it cannot be parsed, or it is meant to be a manifest but is wrong
   std::string why_none = {};  // why it has no entries otherwise
-  Status syntax = {};         // it is not YAML, which counts only if the user names it
+  bool is_unreadable = false;
 };
 
 // "-" is the standard input. `ns` is for the objects that name none.

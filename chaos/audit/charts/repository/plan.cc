@@ -6,6 +6,7 @@
 #include "chaos/audit/charts/inputs/paths.h"
 #include "chaos/audit/charts/repository/following.h"
 #include "chaos/audit/charts/repository/guesses.h"
+#include "chaos/audit/charts/repository/input_errors.h"
 #include "fixtures/install/kustomize.h"
 #include "fixtures/install/manifests.h"
 #include "fixtures/user/files/whole_file.h"
@@ -64,7 +65,7 @@ class Planner {
 
   Status Search() {
     for (const std::string& file : options_.values_files) {
-      const auto text = cli::ReadFile(file);
+      const auto text = cli::ReadText(file);
       if (!text.ok()) return {Code::kInvalidArgument, "--values: " + text.status().message()};
     }
     const bool has_values =
@@ -102,7 +103,10 @@ class Planner {
   }
 
   void Take(Declared declared) {
-    for (const Source& source : declared.sources) used_.merge(FilesOf(source));
+    for (const Source& source : declared.sources) {
+      used_.merge(FilesOf(source));
+      for (const std::string& file : source.ignored) ignored_.insert(cli::Absolute(file));
+    }
     Release& release = declared.release;
     for (const std::string& file : release.current.values_places) values_.insert(cli::Absolute(file));
     // Without the tool or the true values, an error proves nothing.
@@ -110,7 +114,14 @@ class Planner {
                             (release.is_declared() && release.trouble.code() == Code::kUnavailable);
     if (!release.trouble.ok() && release.trouble.code() != Code::kNotFound && is_excused)
       release.trouble = {Code::kNotFound, release.doubt.empty() ? release.trouble.message() : release.doubt};
+    AddErrors(UnreadablePartsOf(declared));
     plan_.releases.push_back(std::move(release));
+  }
+
+  void AddErrors(const std::vector<Status>& errors) {
+    for (const Status& error : errors) {
+      if (std::ranges::count(plan_.errors, error) == 0) plan_.errors.push_back(error);
+    }
   }
 
   // A helmfile that another one includes is read with that one, which is nearer to the root.
@@ -284,7 +295,7 @@ class Planner {
     }
   }
 
-  // In a repository that declares its releases, an unreadable rest is mostly an example or a template to copy.
+  // In a repository that declares its releases, a rest that does not build is mostly an example or a template to copy.
   bool IsSpare(const std::string& path) const {
     return !found_.named.contains(path) && std::ranges::any_of(plan_.releases, &Release::is_declared);
   }
@@ -361,11 +372,14 @@ class Planner {
     std::vector<const LooseFile*> loose;
     for (const LooseFile& file : found_.files) {
       if (IsUsed(file.path) || !WhySkipped(file).empty()) continue;
-      if (!file.error.ok() && IsSpare(file.path)) {
+      // A file that cannot be parsed may be a declaration itself.
+      if (!file.error.ok() && !file.is_unreadable && IsSpare(file.path)) {
         found_.skipped[file.path] = "no release deploys it, and it is wrong: " + file.error.message();
         continue;
       }
-      file.error.ok() ? loose.push_back(&file) : plan_.errors.push_back(file.error);
+      const bool is_found = file.is_unreadable && !found_.named.contains(file.path);
+      const std::string hint = is_found ? "; if it is no manifest, leave it out with --exclude" : "";
+      file.error.ok() ? loose.push_back(&file) : AddErrors({{file.error.code(), file.error.message() + hint}});
       used_.insert(cli::Absolute(file.path));
     }
     std::ranges::move(GuessesOfFiles(loose, found_, options_), std::back_inserter(plan_.releases));
@@ -374,6 +388,7 @@ class Planner {
 
   std::string WhySkipped(const LooseFile& file) const {
     if (file.entries.empty() && file.error.ok()) return file.why_none;
+    if (file.is_unreadable && ignored_.contains(cli::Absolute(file.path))) return "its Application excludes it";
     if (IsLeftOut(file.path) || parts_.contains(cli::Absolute(file.path))) return "no release includes it";
     return KustomizationAround(file.path).empty() ? "" : "the kustomization around it does not include it";
   }
@@ -383,13 +398,14 @@ class Planner {
     std::erase_if(plan_.skipped, [&](const auto& each) { return IsUsed(each.first); });
     for (const LooseFile& file : found_.files) {
       if (!IsUsed(file.path)) plan_.skipped.emplace(file.path, WhySkipped(file));
-      if (!IsUsed(file.path) && !file.syntax.ok()) plan_.unparsed[file.path] = file.syntax;
+      if (!IsUsed(file.path) && file.is_unreadable) plan_.unparsed[file.path] = file.error;
     }
     for (const std::string& directory : found_.kustomizations) {
       if (const std::string file = fixtures::KustomizationFile(directory); !IsUsed(file))
         plan_.skipped[file] = "no release includes it";
     }
     plan_.used_files = used_.size();
+    for (const Release& release : plan_.releases) AddErrors(MisspelledKindsIn(release.current.manifest));
     for (const std::string& chart : found_.charts) {
       for (const std::string& file : OtherValuesOf(chart)) {
         if (!values_.contains(cli::Absolute(file)))
@@ -443,6 +459,7 @@ class Planner {
   Paths parts_;                // the files that any kustomization includes
   Paths used_;                 // the files that a release reads
   Paths values_;               // those among them that are values
+  Paths ignored_;              // the files that an Application excludes
   Paths deployed_;             // the directories of Flux's Kustomizations
   Paths tried_;                // the builds that may be roots
   std::vector<Declared> own_;  // by helmfile and by the file of releases
