@@ -323,7 +323,7 @@ class Agents(unittest.TestCase):
         with open(path, "w", encoding="utf-8") as file:
             json.dump(experiment(fault), file)
         run = subprocess.Popen([program, "chaos", "run", path, "--kubeconfig=" + self.cluster.kubeconfig,
-                                "--allow-disruptive"], cwd=self.folder, stdout=subprocess.DEVNULL)
+                                "--allow-disruptive", "--allow-data-loss"], cwd=self.folder, stdout=subprocess.DEVNULL)
         stopped = self.stopped_kubelets
         try:
             self.assertTrue(wait_until(lambda: len(stopped()) == 2, 60))

@@ -195,8 +195,8 @@ class Injector:
         entry = fault_entry(cluster, fault, target, {"lasting": limit, **fields}, count)
         probe = {"path": "/version"} if cluster.has("apiserver") else {"key": "kubeproof"}
         spec = {"namespace": cluster.namespace, "settle": "0s", "faults": [entry],
+                "allowDataLoss": self.allow_data_loss,
                 "steadyState": [{"name": "the cluster answers", **probe, "mayFailFor": entry["for"]}]}
-        spec["allowDataLoss"] = self.allow_data_loss
         if fault == "delete-object" and "object" in entry:
             if cluster.backend == "remote":  # its runner would create the object first, and delete it at the end
                 raise UnsupportedFault("on your own cluster, delete-object only deletes the objects of an experiment; "

@@ -19,7 +19,7 @@ WRITER = "mkdir -p /data/real; ln -sfn /data/real /data/link; while echo x > /da
 def injected(cluster: Cluster, fault: Json, expected: str, exit_code: int = 0) -> Iterator[None]:
     """Runs an experiment beside the body of the `with` statement, and then checks its output."""
     spec = {"steadyState": [{"name": "the API answers", "path": "/readyz", "mayFailFor": "3m"}], "faults": [fault],
-            "recoverWithin": "3m", "settle": "1s", "protected": {"namespaces": []}}
+            "recoverWithin": "3m", "settle": "1s", "protected": {"namespaces": []}, "allowDataLoss": True}
     path = cluster.scratch / "agent.json"
     path.write_text(json.dumps({"apiVersion": "chaos.kubeproof/v1", "kind": "Experiment",
                                 "metadata": {"name": "agent"}, "spec": spec}))
