@@ -452,6 +452,10 @@ class Directories(Case):
         self.expect(0, "envtest", "--dir", ".")
         self.assertEqual([name for name in links if not (self.directory / name).exists()], [])
 
+    def test_a_missing_temporary_directory_is_blamed_on_its_variable(self):
+        said = self.expect(3, *UP, "--", "true", env={**os.environ, "TMPDIR": str(self.directory / "missing")})
+        self.assertIn("No such file or directory; set TMPDIR to a directory that exists", said)
+
     def test_a_file_named_latest_stays(self):
         latest = self.write("runs/latest")
         self.expect(0, "conform", "--backend=sim", "--id=config/configmap/keys-are-checked")

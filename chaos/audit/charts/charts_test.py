@@ -9,6 +9,7 @@ import yaml
 
 sys.dont_write_bytecode = True
 from audited import AuditTest, budget, claim, hook, job, main, merged, mounting, service, thing, workload  # noqa: E402
+from audited import COMMAND  # noqa: E402
 from harness.peers import Missing, kustomize_and_helm, of_conda_forge  # noqa: E402
 from harness.repository import ROOT  # noqa: E402
 from harness.script import not_run  # noqa: E402
@@ -113,6 +114,19 @@ class Life(Charts):
             "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "own",
             "hostPath": {"path": "/a"}, "claimRef": {"namespace": "audit", "name": "data"}})
         self.expect(self.of(volume, claim(storageClassName="own"), flags=["--only=reapply"]))
+
+    def test_a_loopback_interface_that_is_down_is_not_blamed_on_the_input(self):
+        apart = ["unshare", "--map-root-user", "--net"]
+        if subprocess.run([*apart, "true"], check=False).returncode != 0:
+            self.skipTest("not run: this user cannot create a network namespace")
+        source = {"chart": "./chart", "sourceRef": {"kind": "GitRepository", "name": "flux-system"}}
+        self.write("release.yaml", thing("helm.toolkit.fluxcd.io/v2", "HelmRelease", "web",
+                                         spec={"interval": "10m", "chart": {"spec": source}}))
+        for path in self.chart(workload()), ".":
+            done = subprocess.run([*apart, COMMAND[0], "audit", path, "--out=.out"], cwd=self.root, text=True,
+                                  capture_output=True, check=False)
+            self.assertEqual(done.returncode, 3, done.stdout + done.stderr)
+            self.assertIn("the loopback interface may be down", done.stderr)
 
     def test_leftovers(self):
         self.expect(self.of(hook("pre-install", workload())), "uninstall left-behind Deployment/web")
