@@ -138,8 +138,9 @@ class BackendHost {
 std::unique_ptr<BackendHost> MakeSimHost(const ClusterShape& shape);
 std::unique_ptr<BackendHost> MakeProcessHost(const ClusterShape& shape);
 std::unique_ptr<BackendHost> MakeRemoteHost(const ClusterShape& shape);
-// Removes from that cluster what a killed run has left, by the mark in its names; "" for that of all runs.
-Status RemoveRun(const ClusterShape& shape, const std::string& mark);
+// Removes from that cluster what a killed run has left, by the mark in its names; "" for that of all runs that
+// have ended. Returns the line that reports this.
+Result<std::string> RemoveRun(const ClusterShape& shape, const std::string& mark);
 // In place of the process host: `shape.etcd`, for behaviours of the store.
 std::unique_ptr<BackendHost> MakeStoreHost(const ClusterShape& shape);
 // Likewise: `shape.etcd_binary`.

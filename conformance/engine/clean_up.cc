@@ -10,6 +10,7 @@
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/footprint.h"
 #include "fixtures/backends/cluster/await.h"
+#include "fixtures/backends/cluster/run_lease.h"
 #include "fixtures/backends/cluster/waiting.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/schema.h"
@@ -41,8 +42,12 @@ constexpr const char* kNamesOnly = "application/json;as=PartialObjectMetadataLis
 struct Thing {
   ObjectRef ref;
   Value object;
+  std::string mark;
   std::string name() const { return ref.resource.plural + "/" + ref.name; }
+  bool is_terminating() const { return !object["metadata"]["deletionTimestamp"].is_null(); }
 };
+
+using Selection = std::function<bool(const Thing&)>;
 
 // A user need not have the right to read every group. Aggregated APIs and conversion webhooks are often down on
 // healthy clusters, so only the failures of Kubernetes' own groups count.
@@ -106,11 +111,26 @@ class Sweeper {
   }
 
   // Starts the bulk of the work before discovery, for which there may be no time. An error shows again in Find.
-  void DeleteMostUrgent(const std::string& mark) {
+  void DeleteMostUrgent(const Selection& is_selected) {
     // An API whose server has gone keeps every namespace of the cluster from being deleted.
     kinds_ = {{"apiregistration.k8s.io", "v1", "apiservices", false}, client::kNamespaces};
-    if (const auto things = Find(mark); things.ok()) Delete(*things);
+    if (const auto things = Find(is_selected); things.ok()) Delete(*things);
     kinds_.clear();
+  }
+
+  // The marks of the runs whose Leases the user can see.
+  Result<std::set<std::string>> FindLeases() {
+    const auto list = AwaitResponse(cluster_, fixtures::kListBudget, [&](auto done) {
+      cluster_.client().List(LeaseOf(""), {.label_selector = std::string(conformance::kRunLabel)}, done);
+    });
+    std::set<std::string> marks;
+    if (list.status().IsForbidden() || list.status().IsNotFound()) return marks;
+    if (!list.ok()) return Status(Code::kUnavailable, "cannot list the Leases of runs: " + list.error().message());
+    for (const Value& lease : (*list)["items"].items()) {
+      const std::string name = lease["metadata"]["name"].str();
+      if (RunOf(lease["metadata"]) == name) marks.insert(name);
+    }
+    return marks;
   }
 
   // Later calls of Find list only namespaces and the kinds of these things.
@@ -122,7 +142,7 @@ class Sweeper {
   }
 
   // kUnavailable when nobody can say what is there: most of what tests make is in their namespaces.
-  Result<std::vector<Thing>> Find(const std::string& mark) {
+  Result<std::vector<Thing>> Find(const Selection& is_selected) {
     std::vector<std::string> paths;
     for (const Resource& kind : kinds_) paths.push_back(client::PathOf({kind, "", "", ""}));
     const auto lists = List(paths, kNamesOnly);
@@ -139,7 +159,8 @@ class Sweeper {
         const std::string name = item["metadata"]["name"].str();
         const std::string_view found = RunOf(item["metadata"]);
         if (found.empty()) continue;
-        if (mark.empty() || found == mark) things.push_back({{kinds_[i], "", name, ""}, item});
+        Thing thing{{kinds_[i], "", name, ""}, item, std::string(found)};
+        if (is_selected(thing)) things.push_back(std::move(thing));
       }
     }
     if (!has_namespaces) return Status(Code::kUnavailable, "cannot list the cluster's namespaces");
@@ -149,7 +170,7 @@ class Sweeper {
   void Delete(const std::vector<Thing>& things) {
     Responses deletions;
     for (const Thing& thing : things) {
-      if (!thing.object["metadata"]["deletionTimestamp"].is_null()) continue;
+      if (thing.is_terminating()) continue;
       AwaitTurn(deletions);
       cluster_.client().Delete(thing.ref, {}, deletions.emplace_back());
     }
@@ -276,6 +297,51 @@ class Sweeper {
   std::set<std::string, std::less<>> spared_;  // marks that are none
 };
 
+// Begins with `things`, and returns the names of those that are still there in the end.
+Result<std::vector<std::string>> Remove(fixtures::Cluster& cluster, Sweeper& sweeper, Result<std::vector<Thing>> things,
+                                        const Selection& is_selected, Duration patience,
+                                        const std::function<bool()>& interrupted) {
+  if (things.ok()) sweeper.NarrowTo(*things);
+  Time last_progress = cluster.env().Now();
+  size_t fewest = things.ok() ? things->size() : 0;
+  for (Duration pause = 50ms; things.ok() && !things->empty(); pause = std::min(pause * 2, kLookEvery)) {
+    const fixtures::Waiting waiting(
+        "the deletion of " + things->front().name() +
+        (things->size() == 1 ? "" : " and " + std::to_string(things->size() - 1) + " more"));
+    if (things->size() < fewest) last_progress = cluster.env().Now();
+    fewest = std::min(fewest, things->size());
+    sweeper.Delete(*things);
+    sweeper.Release(*things);
+    if (cluster.env().Now() - last_progress >= patience || interrupted()) break;
+    if (cluster.Pump(interrupted, pause)) break;
+    things = sweeper.Find(is_selected);
+  }
+  if (!things.ok()) return things.status();
+  std::vector<std::string> names;
+  for (const Thing& thing : *things) names.push_back(thing.name());
+  return names;
+}
+
+// Checks the Leases of `marks`, or only that of `named`. Returns the marks of the runs whose objects may be removed.
+Result<std::set<std::string>> AwaitEnds(fixtures::Cluster& cluster, const std::set<std::string>& marks,
+                                        const std::string& named, const std::function<bool()>& interrupted,
+                                        std::set<std::string>& in_progress) {
+  std::vector<ObjectRef> leases;
+  for (const std::string& mark : named.empty() ? marks : std::set{named}) leases.push_back(LeaseOf(mark));
+  const auto states = fixtures::AwaitRunStates(cluster, leases, interrupted);
+  if (!states.ok()) return states.status();
+  std::set<std::string> ended;
+  for (size_t i = 0; i < leases.size(); ++i) {
+    const fixtures::RunState state = (*states)[i];
+    if (state == fixtures::RunState::kInProgress) {
+      in_progress.insert(leases[i].name);
+    } else if (state == fixtures::RunState::kEnded || !named.empty()) {
+      ended.insert(leases[i].name);
+    }
+  }
+  return ended;
+}
+
 }  // namespace
 
 std::string DrawMark(Random& random) {
@@ -299,32 +365,67 @@ std::string_view MarkIn(std::string_view name) {
   return is_mark ? name.substr(0, size) : "";
 }
 
+ObjectRef LeaseOf(const std::string& mark) { return fixtures::LeaseRef("default", mark); }
+
+Value LeaseLabelsOf(const std::string& mark) { return Obj({{conformance::kRunLabel, mark}}); }
+
 Result<std::vector<std::string>> RemoveLeftovers(fixtures::Cluster& cluster, const std::string& mark, Duration patience,
                                                  const std::function<bool()>& interrupted) {
   Sweeper sweeper(cluster);
   if (Status spared = sweeper.SpareMachines(); !spared.ok()) return spared;
-  sweeper.DeleteMostUrgent(mark);
+  const auto is_own = [&](const Thing& thing) { return thing.mark == mark; };
+  sweeper.DeleteMostUrgent(is_own);
   if (Status known = sweeper.Discover(); !known.ok()) return known;
-  Result<std::vector<Thing>> things = sweeper.Find(mark);
-  if (things.ok()) sweeper.NarrowTo(*things);
-  Time last_progress = cluster.env().Now();
-  size_t fewest = things.ok() ? things->size() : 0;
-  for (Duration pause = 50ms; things.ok() && !things->empty(); pause = std::min(pause * 2, kLookEvery)) {
-    const fixtures::Waiting waiting(
-        "the deletion of " + things->front().name() +
-        (things->size() == 1 ? "" : " and " + std::to_string(things->size() - 1) + " more"));
-    if (things->size() < fewest) last_progress = cluster.env().Now();
-    fewest = std::min(fewest, things->size());
-    sweeper.Delete(*things);
-    sweeper.Release(*things);
-    if (cluster.env().Now() - last_progress >= patience || interrupted()) break;
-    if (cluster.Pump(interrupted, pause)) break;
-    things = sweeper.Find(mark);
+  return Remove(cluster, sweeper, sweeper.Find(is_own), is_own, patience, interrupted);
+}
+
+Result<CleanUpEnd> RemoveEndedRuns(fixtures::Cluster& cluster, const std::string& mark, Duration patience,
+                                   const std::function<bool()>& interrupted) {
+  Sweeper sweeper(cluster);
+  if (Status spared = sweeper.SpareMachines(); !spared.ok()) return spared;
+  const Result<std::set<std::string>> first_leases = sweeper.FindLeases();
+  if (!first_leases.ok()) return first_leases.status();
+  CleanUpEnd end;
+  const Result<std::set<std::string>> ended = AwaitEnds(cluster, *first_leases, mark, interrupted, end.in_progress);
+  if (!ended.ok()) return ended.status();
+  sweeper.DeleteMostUrgent([&](const Thing& thing) { return ended->contains(thing.mark); });
+  if (Status known = sweeper.Discover(); !known.ok()) return known;
+  auto things = sweeper.Find([&](const Thing& thing) { return mark.empty() || thing.mark == mark; });
+  const Result<std::set<std::string>> leases = things.ok() ? sweeper.FindLeases() : things.status();
+  if (!leases.ok()) return leases.status();
+  // A run without a Lease may have ended before all that it deleted was gone.
+  std::set<std::string> terminating;
+  for (const Thing& thing : *things) {
+    if (ended->contains(thing.mark) || end.in_progress.contains(thing.mark)) continue;
+    const bool has_begun_since = leases->contains(thing.mark) && !first_leases->contains(thing.mark);
+    (has_begun_since ? end.in_progress : thing.is_terminating() ? terminating : end.unknown).insert(thing.mark);
   }
-  if (!things.ok()) return things.status();
-  std::vector<std::string> names;
-  for (const Thing& thing : *things) names.push_back(thing.name());
-  return names;
+  const auto is_selected = [&](const Thing& thing) {
+    return ended->contains(thing.mark) ||
+           (thing.is_terminating() && terminating.contains(thing.mark) && !end.unknown.contains(thing.mark));
+  };
+  std::erase_if(*things, std::not_fn(is_selected));
+  Result<std::vector<std::string>> left = Remove(cluster, sweeper, things, is_selected, patience, interrupted);
+  if (!left.ok()) return left.status();
+  end.left = std::move(*left);
+  for (const std::string& run : end.left.empty() ? *ended : std::set<std::string>())
+    fixtures::DeleteLease(cluster, LeaseOf(run));
+  return end;
+}
+
+Result<std::string> DescribeSpared(const CleanUpEnd& end, const std::string& mark) {
+  const std::string in_progress = Join({end.in_progress.begin(), end.in_progress.end()}, ", ");
+  if (!mark.empty() && !in_progress.empty())
+    return Status(Code::kUnavailable, "the run " + mark + " is still in progress, so nothing was removed");
+  if (!end.unknown.empty()) {
+    return Status(Code::kUnavailable,
+                  "these runs have no Lease that you can read and patch in the namespace default, so they may be in "
+                  "progress: " +
+                      Join({end.unknown.begin(), end.unknown.end()}, ", ") +
+                      "; remove each that has ended by its name, as in --clean-up=" + *end.unknown.begin());
+  }
+  return "nothing created by tests is left on the cluster" +
+         (in_progress.empty() ? "" : ", except by these runs, which are in progress: " + in_progress);
 }
 
 }  // namespace kp::cli

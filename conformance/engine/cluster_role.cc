@@ -37,6 +37,7 @@ constexpr OwnRule kOwnRules[] = {
     {"", "create get delete", "apps", "daemonsets deployments replicasets statefulsets"},
     {"", "list patch", "apps", "replicasets"},
     {"", "create get delete", "batch", "jobs"},
+    {"", "create get list patch delete", "coordination.k8s.io", "leases"},
     {"", "list", "discovery.k8s.io", "endpointslices"},
     {"", "list", "networking.k8s.io", "networkpolicies"},
     {"", "get", "networking.k8s.io", "servicecidrs"},
@@ -55,14 +56,13 @@ constexpr OwnRule kOwnRules[] = {
     {"quick", "create get delete", "batch", "cronjobs"},
     {"quick", "patch", "batch", "cronjobs/status"},
     {"quick", "list", "certificates.k8s.io", "certificatesigningrequests"},
-    {"quick", "get list", "coordination.k8s.io", "leases"},
     {"quick", "create delete", "networking.k8s.io", "networkpolicies"},
     {"quick", "create get delete", "policy", "poddisruptionbudgets"},
     {"default-storage-class", "list", "storage.k8s.io", "storageclasses"},
     {"ingress", "list", "networking.k8s.io", "ingressclasses"},
     {"network-policies", "list", "apps", "daemonsets"},
     {"faults", "patch", "", "configmaps"},
-    {"faults", "get list watch", "coordination.k8s.io", "leases"},
+    {"faults", "watch", "coordination.k8s.io", "leases"},
 };
 
 Permissions OwnPermissions(const std::vector<const Entry*>& entries, const ClusterShape& shape) {

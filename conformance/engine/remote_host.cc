@@ -7,6 +7,7 @@
 #include "conformance/engine/clean_up.h"
 #include "conformance/engine/cluster_survey.h"
 #include "conformance/engine/exclusions.h"
+#include "conformance/engine/lease_keeper.h"
 #include "conformance/engine/left_out.h"
 #include "conformance/engine/quick_run.h"
 #include "conformance/engine/remote_faults.h"
@@ -129,6 +130,7 @@ class RemoteHost : public BackendHost {
     auto cluster = Connect();
     if (!cluster.ok()) return cluster.status();
     observed_ = std::move(*cluster);
+    lease_.emplace(*observed_, mark_, [this] { return Connect(); });
     if (Status opened = faults_ ? faults_->Open(*observed_, shape_) : Status::Ok(); !opened.ok()) return opened;
     NewGuest();
     // Before any namespace is created, because none could be deleted.
@@ -263,7 +265,8 @@ class RemoteHost : public BackendHost {
     }
     Job own = job;
     own.obstacle = conformance::ObstacleOf;
-    return faults_ ? faults_->Run(*guest_, own, entry, **cluster) : guest_->Run(own, **cluster);
+    return lease_->Checked(faults_ ? faults_->Run(*guest_, own, entry, **cluster) : guest_->Run(own, **cluster),
+                           **cluster);
   }
 
   Result<Invitation> Invite() const override {
@@ -278,14 +281,18 @@ class RemoteHost : public BackendHost {
     has_cleaned_up_ = true;
     const Status closed = faults_ && observed_ ? faults_->Close(*observed_) : Status::Ok();
     const Status removed = RemoveObjects(patience);
+    if (lease_ && !removed.ok()) lease_->Release();
     if (closed.ok() || removed.ok()) return closed.ok() ? removed : closed;
     return {closed.code(), closed.message() + "\n" + removed.message()};
   }
 
-  Status RemoveRun(const std::string& mark) {
+  Result<std::string> RemoveRun(const std::string& mark) {
     if (Status read = ReadKubeconfig(); !read.ok()) return read;
     mark_ = mark;
-    return CleanUp(kTimeToGo);
+    auto cluster = Connect();
+    const auto end = cluster.ok() ? RemoveEndedRuns(**cluster, mark, kTimeToGo, IsInterrupted) : cluster.status();
+    if (!end.ok()) return Left(end.status().message());
+    return end->left.empty() ? DescribeSpared(*end, mark) : Left(Join(end->left, ", ") + " still there");
   }
 
   std::string ServerIdentity() const override { return identity_; }
@@ -477,6 +484,7 @@ class RemoteHost : public BackendHost {
   std::vector<std::string> admission_;  // what it changes
   std::optional<conformance::ImageProbe> image_;
   std::unique_ptr<fixtures::RemoteCluster> observed_;  // the parent's connection
+  std::optional<LeaseKeeper> lease_;
   std::optional<conformance::GuestRun> guest_;
   std::optional<RemoteFaults> faults_;
   bool has_cleaned_up_ = false;
@@ -488,6 +496,8 @@ class RemoteHost : public BackendHost {
 }  // namespace
 
 std::unique_ptr<BackendHost> MakeRemoteHost(const ClusterShape& shape) { return std::make_unique<RemoteHost>(shape); }
-Status RemoveRun(const ClusterShape& shape, const std::string& mark) { return RemoteHost(shape).RemoveRun(mark); }
+Result<std::string> RemoveRun(const ClusterShape& shape, const std::string& mark) {
+  return RemoteHost(shape).RemoveRun(mark);
+}
 
 }  // namespace kp::cli

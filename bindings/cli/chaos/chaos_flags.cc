@@ -69,6 +69,7 @@ void DefineChaosFlags(const std::string& action, Flags& parser, ChaosFlags& flag
   parser.Boolean("hold", &flags.trial.hold);
   parser.Text("hold-status", &flags.trial.hold_status);
   parser.Boolean("new-seed", &flags.new_seed);
+  if (action == "clean") parser.Boolean("has-ended", &flags.has_ended);
   if (action == "coverage") parser.Choice("o", {"text", "json"}, &raw.format);
   if (action != "clean" && action != "stop") {  // they would seem to narrow these
     parser.Text("pods", &flags.targets.pods);
@@ -118,7 +119,8 @@ Status CheckFlagsOf(const std::string& action, const Flags& parser, const ChaosF
     mode.uses.insert(mode.uses.end(), {"cron", "time-zone", "image", "run-as-user", "arch", "pods", "nodes"});
     mode.refuses = {"conform", "seeds"};
   } else if (action == "clean") {
-    mode.uses.emplace_back("run-id");
+    if (flags.has_ended && !parser.Given("run-id")) return {Code::kInvalidArgument, "--has-ended needs --run-id"};
+    mode.uses.insert(mode.uses.end(), {"run-id", "has-ended"});
   } else if (action == "stop") {
     if (!is_foreign) mode.uses.clear();
     mode.refuses = {"run-id"};

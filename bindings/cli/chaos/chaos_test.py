@@ -523,7 +523,10 @@ class OnSomebodysCluster(ChaosCase):
         print(f"undone after {time.monotonic() - begun:.1f} s")
         self.assertEqual(self.left(), [other])
         self.assertEqual(self.chaos("clean", self.where, "-n", "shop"), (0, ""))
-        self.assertRegex(self.chaos("clean", self.where)[1], "^other, begun .*: undone")
+        code, said = self.chaos("clean", self.where)
+        self.assertEqual((code, self.left()), (3, [other]), said)
+        self.assertRegex(said, "^other, begun .*: not undone, because it has no Lease .* --run-id=zzzzzzzzz")
+        self.assertRegex(self.chaos("clean", self.where, "--run-id=zzzzzzzzz")[1], "^other, begun .*: undone")
         self.assertEqual(self.left(), [])
 
 

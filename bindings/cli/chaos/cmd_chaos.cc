@@ -317,7 +317,7 @@ int RunChaos(int argc, char** argv) {
     return Complain("chaos", "unexpected argument " + Quote(names[0]) + "; choose one run with --run-id", kUsage);
   }
   if (action == "list") return ListOpenRuns(flags->trial.ground);
-  if (action == "clean") return CleanOpenRuns(flags->trial.ground, flags->trial.run_id);
+  if (action == "clean") return CleanOpenRuns(flags->trial.ground, {flags->trial.run_id, flags->has_ended});
   if (action == "stop") return StopRuns(flags->trial.ground, names);
   if (action == "history") return ShowHistory(flags->trial.ground);
   if (action == "coverage") return ShowCoverage(*flags);

@@ -8,6 +8,7 @@
 #include "chaos/experiments/host/local_runs.h"
 #include "chaos/experiments/runner/experiment_history.h"
 #include "chaos/experiments/runner/faults/experiment_journal.h"
+#include "fixtures/backends/cluster/run_lease.h"
 
 namespace kp::cli {
 namespace {
@@ -29,25 +30,44 @@ Result<std::vector<chaos::OpenRun>> SelectRuns(fixtures::Cluster& cluster, const
   return runs;
 }
 
-int VisitOpenRuns(const Ground& ground, bool undo, const std::string& run_id = "") {
-  const auto made = ReachCluster(ground);
-  if (!made.ok()) return NoCluster(made.status());
-  const auto runs = SelectRuns(*made->cluster, ground, run_id);
-  if (!runs.ok()) return NoCluster(runs.status());
-  for (const chaos::OpenRun& run : *runs) {
-    if (run.ns != "default" && run.ns != NamespaceOf(ground)) {
-      std::printf("%s, begun %s in %s%s\n", run.experiment.name.c_str(), run.started.c_str(), run.ns.c_str(),
-                  undo ? (": not undone without -n " + run.ns).c_str() : "");
-      continue;
-    }
-    if (undo) {
-      const Status undone = chaos::Undo(*made->cluster, run);
-      if (!undone.ok()) return Complain("chaos", run.experiment.name + ": " + undone.message(), kEnvironment);
-      const Status recorded = chaos::RecordOutcome(*made->cluster, run.number, "interrupted", run.ns);
-      if (!recorded.ok()) std::fprintf(stderr, "the history cannot be updated: %s\n", recorded.message().c_str());
-    }
-    std::printf("%s, begun %s%s\n", run.experiment.name.c_str(), run.started.c_str(), undo ? ": undone" : "");
+// Whoever can write a journal decides what its undoing deletes, so the user must have chosen its namespace.
+bool IsTrusted(const chaos::OpenRun& run, const Ground& ground) {
+  return run.ns == "default" || run.ns == NamespaceOf(ground);
+}
+
+void PrintRun(const chaos::OpenRun& run, const Ground& ground, const std::string& remark) {
+  std::printf("%s, begun %s%s%s\n", run.experiment.name.c_str(), run.started.c_str(),
+              IsTrusted(run, ground) ? "" : (" in " + run.ns).c_str(), remark.empty() ? "" : (": " + remark).c_str());
+}
+
+Status UndoAndRecord(fixtures::Cluster& cluster, const chaos::OpenRun& run) {
+  const Status undone = chaos::Undo(cluster, run);
+  if (!undone.ok()) return {undone.code(), run.experiment.name + ": " + undone.message()};
+  const Status recorded = chaos::RecordOutcome(cluster, run.number, "interrupted", run.ns);
+  if (!recorded.ok()) std::fprintf(stderr, "the history cannot be updated: %s\n", recorded.message().c_str());
+  return Status::Ok();
+}
+
+// Returns the exit code.
+int CleanRun(fixtures::Cluster& cluster, const chaos::OpenRun& run, fixtures::RunState state, const Ground& ground,
+             bool is_named) {
+  if (state == fixtures::RunState::kInProgress) {
+    PrintRun(run, ground, "not undone, because it is in progress; `kubeproof chaos stop` ends it");
+    return is_named ? kEnvironment : kPass;
   }
+  if (state == fixtures::RunState::kUnknown) {
+    // It may have ended by itself during the wait.
+    const auto open = chaos::OpenRuns(cluster, run.ns, run.number);
+    if (!open.ok() || open->empty()) return open.ok() ? kPass : NoCluster(open.status());
+    if (!is_named) {
+      PrintRun(run, ground,
+               "not undone, because it has no Lease that you can read and patch; if it has ended, add --run-id=" +
+                   run.number);
+      return kEnvironment;
+    }
+  }
+  if (Status undone = UndoAndRecord(cluster, run); !undone.ok()) return NoCluster(undone);
+  PrintRun(run, ground, "undone");
   return kPass;
 }
 
@@ -72,8 +92,36 @@ int StopOnMachine(const std::vector<std::string>& names) {
 
 }  // namespace
 
-int ListOpenRuns(const Ground& ground) { return VisitOpenRuns(ground, false); }
-int CleanOpenRuns(const Ground& ground, const std::string& run_id) { return VisitOpenRuns(ground, true, run_id); }
+int ListOpenRuns(const Ground& ground) {
+  const auto made = ReachCluster(ground);
+  const auto runs = made.ok() ? SelectRuns(*made->cluster, ground, "") : made.status();
+  if (!runs.ok()) return NoCluster(runs.status());
+  for (const chaos::OpenRun& run : *runs) PrintRun(run, ground, "");
+  return kPass;
+}
+
+int CleanOpenRuns(const Ground& ground, const CleanOptions& options) {
+  const auto made = ReachCluster(ground);
+  auto runs = made.ok() ? SelectRuns(*made->cluster, ground, options.run_id) : made.status();
+  if (!runs.ok()) return NoCluster(runs.status());
+  std::vector<chaos::OpenRun> trusted;
+  std::vector<client::ObjectRef> leases;
+  for (const chaos::OpenRun& run : *runs) {
+    if (!IsTrusted(run, ground)) {
+      PrintRun(run, ground, "not undone without -n " + run.ns);
+      continue;
+    }
+    trusted.push_back(run);
+    leases.push_back(chaos::LeaseOf(run.number, run.ns));
+  }
+  const auto states = options.has_ended ? std::vector(leases.size(), fixtures::RunState::kEnded)
+                                        : fixtures::AwaitRunStates(*made->cluster, leases, [] { return false; });
+  if (!states.ok()) return NoCluster(states.status());
+  int code = kPass;
+  for (size_t i = 0; i < trusted.size(); ++i)
+    code = std::max(code, CleanRun(*made->cluster, trusted[i], (*states)[i], ground, !options.run_id.empty()));
+  return code;
+}
 
 int StopRuns(const Ground& ground, const std::vector<std::string>& names) {
   if (!ground.foreign()) return StopOnMachine(names);

@@ -146,9 +146,9 @@ Status ChooseImage(const ClusterShape& shape) {
 int RemoveRuns(const ConformOptions& options) {
   const Watchdog watchdog({options.timeout, {}, {kEnvironment, "objects of tests may be left\n"}});
   const fixtures::Waiting waiting("the clean-up");
-  const Status removed = RemoveRun(options.shape, options.clean_up == kAllRuns ? "" : options.clean_up);
-  if (!removed.ok()) return Complain(kEnvironment, removed.message());
-  std::puts("nothing created by tests is left on the cluster");
+  const auto removed = RemoveRun(options.shape, options.clean_up == kAllRuns ? "" : options.clean_up);
+  if (!removed.ok()) return Complain(kEnvironment, removed.status().message());
+  std::puts(removed->c_str());
   return kNothingToJudge;
 }
 

@@ -125,8 +125,10 @@ TEST(CleanUp, SparesAClusterThatIsCalledLikeARun) {
   make(client::kNamespaces, "kubeproof-b4n5lt-kp-a");
   const api::Value label = api::Obj({{conformance::kRunLabel, "kubeproof-x7k2qd"}});
   t.MustCreate(client::kNamespaces, api::Obj({{"metadata", api::Obj({{"name", "renamed"}, {"labels", label}})}}));
-  const auto left = RemoveLeftovers(cluster, "", kTimeToGo, [] { return false; });
-  EXPECT_TRUE(left.ok() && left->empty()) << left.status().ToString();
+  for (const char* mark : {"kubeproof-x7k2qd", "kubeproof-b4n5lt"}) {
+    const auto end = RemoveEndedRuns(cluster, mark, kTimeToGo, [] { return false; });
+    EXPECT_TRUE(end.ok() && end->left.empty()) << end.status().ToString();
+  }
   EXPECT_TRUE(t.Get(client::kNodes, "kubeproof-x7k2qd-worker").ok());
   EXPECT_TRUE(t.MustGet(client::kNamespaces, "kubeproof-x7k2qd-shop")["metadata"]["deletionTimestamp"].is_null());
   EXPECT_FALSE(t.Get(client::kNamespaces, "kubeproof-b4n5lt-kp-a").ok());

@@ -124,17 +124,25 @@ def traces_of_a_run(program: str) -> tuple[Any, Any]:
         cluster.end()
 
 
+def create_expiring_lease(admin: Admin, name: str, labels: dict[str, str]) -> None:
+    admin.call("/apis/coordination.k8s.io/v1/namespaces/default/leases",
+               {"metadata": {"name": name, "labels": labels},
+                "spec": {"holderIdentity": name, "leaseDurationSeconds": 1}})
+
+
 def prepare_killed_run(cluster: Cluster) -> None:
     admin = Admin(cluster.kubeconfig)
     journal, node = traces_of_a_run(cluster.program)
     metadata = {key: journal["metadata"].get(key) for key in ("name", "labels", "annotations")}
     admin.call(CORE + "configmaps", {**journal, "metadata": metadata})
+    create_expiring_lease(admin, metadata["name"], {})
     admin.call("/api/v1/nodes", {"metadata": {"name": "cordoned", "annotations": node["metadata"]["annotations"]},
                                  "spec": {"unschedulable": True}})
 
 
 def prepare_leftovers(cluster: Cluster) -> None:
     admin = Admin(cluster.kubeconfig)
+    create_expiring_lease(admin, "kubeproof-x7k2qd", {"kubeproof.test/run": "kubeproof-x7k2qd"})
     admin.call("/api/v1/namespaces", {"metadata": {"name": "kubeproof-x7k2qd-a"}})
     admin.call("/apis/scheduling.k8s.io/v1/priorityclasses", {"metadata": {"name": "kubeproof-x7k2qd-b"}, "value": 1})
 

@@ -63,6 +63,14 @@ class Cluster(Held):
         """Returns the fields of kubeproof.guest.Survey."""
         return self._ask("cluster.survey", pod_patch)
 
+    def hold_lease(self, mark: str) -> None:
+        """Renews the Lease of this run from now on, also between requests."""
+        self._ask("cluster.hold_lease", mark)
+
+    def end_lease(self, mark: str, *, delete: bool) -> None:
+        """Stops renewing it."""
+        self._ask("cluster.end_lease", mark, delete)
+
     def run_for(self, seconds: float) -> None:
         """Lets time pass."""
         if self.backend == "sim":

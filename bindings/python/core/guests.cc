@@ -8,6 +8,7 @@
 #include "conformance/guest/pod_rules.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/test_image.h"
+#include "fixtures/backends/cluster/run_lease.h"
 #include "reference/api/codecs/plain_text.h"
 
 namespace kp::python {
@@ -20,6 +21,17 @@ api::Value SurveyForGuest(Session&, const HeldCluster& held, const api::Value& p
   const bool lacks_nodes = survey.nodes >= 0 && survey.open_nodes == 0;
   return api::Arr(
       {survey.Identity(), cli::DrawMark(held->cluster().env().random()), lacks_nodes ? survey.WayToMoreNodes() : ""});
+}
+
+api::Value HoldLease(Session&, const HeldCluster& held, const std::string& mark) {
+  held->lease() = std::make_shared<fixtures::RunLease>(held->cluster(), cli::LeaseOf(mark), cli::LeaseLabelsOf(mark));
+  return nullptr;
+}
+
+api::Value EndLease(Session&, const HeldCluster& held, const std::string& mark, bool deletes) {
+  if (held->lease()) held->lease()->Stop();
+  if (deletes) fixtures::DeleteLease(held->cluster(), cli::LeaseOf(mark));
+  return nullptr;
 }
 
 api::Value ReadPodPatch(Session&, const Bytes& bytes) {
@@ -44,6 +56,8 @@ api::Value PolicyInRefusal(Session&, const std::string& message) {
 
 void AddGuests(Methods& methods) {
   methods["cluster.survey"] = MethodOf(SurveyForGuest);
+  methods["cluster.hold_lease"] = MethodOf(HoldLease);
+  methods["cluster.end_lease"] = MethodOf(EndLease);
   methods["parse_pod_patch"] = MethodOf(ReadPodPatch);
   methods["patched_pod"] = MethodOf(PatchedPod);
   methods["policy_in"] = MethodOf(PolicyInRefusal);

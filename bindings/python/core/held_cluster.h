@@ -11,6 +11,10 @@
 #include "fixtures/backends/cluster/cluster.h"
 #include "fixtures/control/control_line.h"
 
+namespace kp::fixtures {
+class RunLease;
+}  // namespace kp::fixtures
+
 namespace kp::python {
 
 // Clients keep their cluster: they use its Env.
@@ -21,12 +25,15 @@ class Held : public Object {
   fixtures::Cluster& cluster() const { return *cluster_; }
   // The API faults that are in force, for the test's programs and for components that use the proxy.
   chaos::BrokenApi& api() const { return *api_; }
+  // Null unless this connection renews the Lease of a pytest session.
+  std::shared_ptr<fixtures::RunLease>& lease() { return lease_; }
 
   std::shared_ptr<fixtures::ControlLine> control;  // only for a cluster of `kubeproof up`
 
  private:
   std::shared_ptr<chaos::BrokenApi> api_;
   std::unique_ptr<fixtures::Cluster> cluster_;
+  std::shared_ptr<fixtures::RunLease> lease_;  // it uses the cluster's Env
 };
 using HeldCluster = std::shared_ptr<Held>;
 

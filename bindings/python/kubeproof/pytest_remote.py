@@ -34,13 +34,14 @@ class Remote:
         self.guests: dict[Cluster, Guest] = {}
         self.left: list[str] = []
         self.survey: Optional[Survey] = None
+        self._has_left_objects = False
         self._trouble = ""  # why the first attempt to use the cluster failed
 
     @contextmanager
     def visited(self, *, as_written: bool) -> Iterator[Cluster]:
         """Provides a connection with a new namespace."""
         cluster, survey = self._connect()
-        with cluster:
+        with cluster, self._lease(cluster, survey.mark):
             guest = self.guests[cluster] = Guest(cluster, self.terms, survey)
             guest.as_written = as_written
             try:
@@ -49,7 +50,21 @@ class Remote:
                 if self._options.kubeproof_allow_disruptive:
                     cluster.faults._heal_all()  # their journals are in the namespace
             finally:
-                self.left += self.guests.pop(cluster).leave()
+                left = self.guests.pop(cluster).leave()
+                self.left += left
+                self._has_left_objects |= bool(left)
+
+    @contextmanager
+    def _lease(self, cluster: Cluster, mark: str) -> Iterator[None]:
+        """Keeps clean-ups away from a test's objects. Under `kubeproof conform`, that command has the Lease."""
+        if hasattr(self._options, "kubeproof_exchange"):
+            yield
+            return
+        cluster._held.hold_lease(mark)
+        try:
+            yield
+        finally:
+            cluster._held.end_lease(mark, delete=not self.guests and not self._has_left_objects)
 
     def _connect(self) -> tuple[Cluster, Survey]:
         if self._trouble:

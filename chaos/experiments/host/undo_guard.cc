@@ -23,7 +23,7 @@ constexpr char kAllIsUndone = '.';
   do size = read(line, &word, 1);
   while (size < 0 && errno == EINTR);
   if (size == 1) _exit(0);
-  std::vector<std::string> words = {"kubeproof", "chaos", "clean"};
+  std::vector<std::string> words = {"kubeproof", "chaos", "clean", "--has-ended"};
   words.insert(words.end(), flags.begin(), flags.end());
   std::vector<char*> arguments;
   arguments.reserve(words.size() + 1);

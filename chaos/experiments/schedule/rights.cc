@@ -32,6 +32,9 @@ class RightsBuilder {
     // RBAC cannot limit `create` to a name.
     Allow({client::kConfigMaps, ns, "", ""}, {"create"});
     Allow(JournalOf(run, ns), {"get", "list", "delete"});
+    const ObjectRef lease = LeaseOf(run, ns);
+    Allow({lease.resource, ns, "", ""}, {"create"});
+    Allow(lease, {"get", "patch", "delete"});
     Allow(HistoryRef(ns), {"get", "patch"});
     // Secrets are not compared, because whoever may list them can read them.
     for (const std::string& each : NamespacesOf(experiment_))

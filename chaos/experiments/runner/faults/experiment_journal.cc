@@ -10,6 +10,7 @@
 #include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/awaited_call.h"
 #include "fixtures/backends/cluster/await.h"
+#include "fixtures/backends/cluster/run_lease.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/url_credentials.h"
 #include "reference/client/resources.h"
@@ -143,6 +144,10 @@ client::ObjectRef JournalOf(const std::string& number, const std::string& ns) {
   return {client::kConfigMaps, ns, "kubeproof-chaos-" + number, ""};
 }
 
+client::ObjectRef LeaseOf(const std::string& number, const std::string& ns) {
+  return fixtures::LeaseRef(ns, JournalOf(number, ns).name);
+}
+
 std::string JournalNamespaceOf(const Experiment& experiment) {
   return experiment.ns.empty() || experiment.ns == kNamespaceOfContext ? kNamespace : experiment.ns;
 }
@@ -174,10 +179,14 @@ Result<OpenRun> OpenJournal(fixtures::Cluster& cluster, const Experiment& experi
                      })
         .status();
   };
+  const auto opened_in = [&](const std::string& place) {
+    return OpenRun{number, "", experiment, place,
+                   std::make_shared<fixtures::RunLease>(cluster, LeaseOf(number, place))};
+  };
   const Status written = write(ref.ns);
-  if (written.ok()) return OpenRun{number, "", experiment, ref.ns};
+  if (written.ok()) return opened_in(ref.ns);
   const bool is_closed = written.code() == Code::kPermissionDenied || written.code() == Code::kNotFound;
-  if (is_closed && write(kNamespace).ok()) return OpenRun{number, "", experiment};
+  if (is_closed && write(kNamespace).ok()) return opened_in(kNamespace);
   return Status(written.code(), "the journal cannot be written: " + written.message() +
                                     (is_closed ? "; -n chooses its namespace" : ""));
 }
@@ -228,7 +237,10 @@ Status Undo(fixtures::Cluster& cluster, const OpenRun& run) {
   const auto closed = AwaitCall(cluster, [&](client::ObjectDone done) {
     cluster.client().Delete(JournalOf(run.number, run.ns), {}, std::move(done));
   });
-  return closed.ok() || closed.status().code() == Code::kNotFound ? Status::Ok() : closed.status();
+  if (!closed.ok() && closed.status().code() != Code::kNotFound) return closed.status();
+  if (run.lease) run.lease->Stop();
+  fixtures::DeleteLease(cluster, LeaseOf(run.number, run.ns));
+  return Status::Ok();
 }
 
 }  // namespace kp::chaos

@@ -2,11 +2,16 @@
 // ConfigMap, so that anybody can undo it from anywhere, whatever has become of the program that began.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "chaos/experiments/runner/plan/experiment.h"
 #include "fixtures/backends/cluster/cluster.h"
+
+namespace kp::fixtures {
+class RunLease;
+}  // namespace kp::fixtures
 
 namespace kp::chaos {
 
@@ -21,6 +26,8 @@ struct OpenRun {
   std::string started;  // as the API has it
   Experiment experiment;
   std::string ns = "default";  // of the journal
+  // Only in the run's own process, which renews it while it pumps the cluster.
+  std::shared_ptr<fixtures::RunLease> lease = {};
 };
 
 // The namespace of an experiment's journal and history, unless the caller chooses another.
@@ -40,10 +47,13 @@ Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster, const std::str
 // A ConfigMap.
 client::ObjectRef JournalOf(const std::string& number, const std::string& ns);
 
+// It has the name and the namespace of the journal.
+client::ObjectRef LeaseOf(const std::string& number, const std::string& ns);
+
 // Its process, wherever it is, ends it soon.
 Status AskToStop(fixtures::Cluster& cluster, const OpenRun& run, const std::string& who);
 
-// Lets nodes take pods again, deletes the experiment's objects, and then the journal. Can be repeated.
+// Lets nodes take pods again, deletes the experiment's objects, and then the journal and the Lease. Can be repeated.
 Status Undo(fixtures::Cluster& cluster, const OpenRun& run);
 
 }  // namespace kp::chaos
