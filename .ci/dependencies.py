@@ -158,5 +158,5 @@ PYTHON_LAYERS = {
                "snapshot_workloads stateful transaction_workload value_workloads workload workloads",
     "entry points": "__init__ again chaostoolkit image_command pytest_findings pytest_plugin pytest_pods "
                     "pytest_conform pytest_keeping pytest_remote pytest_results pytest_session session_claim wheel "
-                    "pytest_default_config pytest_pending",
+                    "pytest_default_config pytest_directory pytest_pending",
 }

@@ -49,7 +49,8 @@
       done
       echo "{\"Reports\": [$links]}" > runs/links.json
       if [ -n "$KUBEPROOF_BASELINE" ] && { [ "$CI_JOB_STATUS" = success ] || [ "$KUBEPROOF_NEW_BASELINE" = true ]; }; then
-        cp runs/latest/results.json "$KUBEPROOF_BASELINE/"
+        # A run that ended early is no baseline.
+        if grep -q '^ "aborted": ""' runs/latest/results.json; then cp runs/latest/results.json "$KUBEPROOF_BASELINE/"; fi
       fi
   artifacts:
     when: always

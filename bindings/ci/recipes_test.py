@@ -35,7 +35,8 @@ BREAK = ("echo '[{id: api/object/create-answers-201, target: t, reason: r, link:
          f"{COMPARE} --extra-expected-failures list")
 # The commands of successive jobs, whether they ask for a new baseline, and what they end with.
 NIGHTS = [(COMPARE, False, "  limit  there is no baseline yet\n"), (BREAK, False, "\nFAIL: "),
-          (BREAK, False, "\nFAIL: "), (BREAK, True, "\nFAIL: "), (BREAK, False, " 1 failed in the baseline too\n"),
+          (BREAK, False, "\nFAIL: "), (BREAK, True, "\nFAIL: "),
+          (CHECK + " --area FAILS-TO-START", True, "FAILS-TO-START"), (BREAK, False, " 1 failed in the baseline too\n"),
           (COMPARE, False, "PASS: 2 behaviours passed; 1 repaired since the baseline\n"), (BREAK, False, "\nFAIL: ")]
 
 

@@ -20,16 +20,13 @@ namespace {
 WallTime WallClock() { return runtime::posix::PosixEnv({.name = "kubeproof"}).Wall(); }
 
 // Returns the directory, or "" if no files are wanted.
-Result<std::string> WriteFiles(std::string_view command, const reports::RunRecord& run, const Conclusion& conclusion) {
-  const bool is_named = !conclusion.directory.empty();
-  if (!is_named && conclusion.otherwise == DefaultDirectory::kNone) return std::string();
+Result<std::string> WriteFiles(const reports::RunRecord& run, const Conclusion& conclusion) {
+  if (conclusion.directory.empty() && conclusion.otherwise == DefaultDirectory::kNone) return std::string();
   const bool is_latest = conclusion.otherwise == DefaultDirectory::kLatest;
   Result<std::string> directory = MakeRunFolder(conclusion.directory, run.started, is_latest ? kLatest : "");
   const Status written = directory.ok() ? WriteRun(*directory, run, conclusion.own) : directory.status();
-  if (written.ok()) return directory;
-  if (is_named || is_latest) return written;
-  Complain(command, "warning: there is no report: " + written.message(), kEnvironment);
-  return std::string();
+  if (!written.ok()) return written;
+  return directory;
 }
 
 // A replay command is stored with the stable name of its command, and shown with the name that the user has typed.
@@ -65,7 +62,7 @@ int Conclude(std::string_view command, reports::RunRecord run, const Conclusion&
   KeepForOutput(run, conclusion.own.fields);
   const reports::Verdict verdict = reports::VerdictOf(run);
   std::fflush(stdout);
-  const Result<std::string> directory = WriteFiles(command, run, conclusion);
+  const Result<std::string> directory = WriteFiles(run, conclusion);
   int code = verdict.exit_code();
   std::FILE* stream = conclusion.on_stderr ? stderr : stdout;
   UseTypedNames(run.findings);

@@ -12,6 +12,7 @@
 #include "bindings/cli/help/help_text.h"
 #include "bindings/cli/judging_flags.h"
 #include "bindings/cli/piped_arguments.h"
+#include "bindings/cli/report_directory.h"
 #include "bindings/cli/spread/spread_command.h"
 #include "bindings/cli/spread/spread_flags.h"
 #include "chaos/mutants.h"
@@ -71,6 +72,21 @@ bool StartsWithoutTable(std::string_view name) {
   return std::ranges::count(kMayJudge, name) == 0 && FindProgram(name) != nullptr;
 }
 
+// `judging` is null for a command that gives no verdict.
+int ReadAndRun(std::string_view name, int argc, char** argv, const CommandRow* judging) {
+  // `check` reads a history once, as it arrives, and it can be large.
+  if (name != "python" && name != "check") {
+    const size_t limit = name == "image" ? SIZE_MAX : api::kLargestInput;  // an image archive is not text
+    const Status buffered = BufferPipedArguments(argc, argv, limit, /*for_children=*/name == "up");
+    if (!buffered.ok()) return UsageError(buffered.message());
+  }
+  const auto run = [name](int count, char** words) {
+    const std::string_view spread = SpreadCommandOf(count, words);
+    return spread.empty() ? FindProgram(name)->run(count, words) : RunSpread(spread, count, words);
+  };
+  return judging != nullptr ? RunJudgingCommand(*judging, argc, argv, run) : run(argc, argv);
+}
+
 // `argv` begins with the stable name of a command, whose first word is `name`. A judging command needs its `row`.
 int RunStable(std::string_view name, int argc, char** argv, const CommandRow* row = nullptr) {
   SetOwnCommand({argv, argv + argc});
@@ -82,17 +98,8 @@ int RunStable(std::string_view name, int argc, char** argv, const CommandRow* ro
     }
     FilterStandardStreams();
   }
-  // `check` reads a history once, as it arrives, and it can be large.
-  if (name != "python" && name != "check") {
-    const size_t limit = name == "image" ? SIZE_MAX : api::kLargestInput;  // an image archive is not text
-    const Status buffered = BufferPipedArguments(argc, argv, limit, /*for_children=*/name == "up");
-    if (!buffered.ok()) return UsageError(buffered.message());
-  }
-  const auto run = [name](int count, char** words) {
-    const std::string_view spread = SpreadCommandOf(count, words);
-    return spread.empty() ? FindProgram(name)->run(count, words) : RunSpread(spread, count, words);
-  };
-  return row != nullptr && row->judges ? RunJudgingCommand(*row, argc, argv, run) : run(argc, argv);
+  if (row == nullptr || !row->judges) return ReadAndRun(name, argc, argv, nullptr);
+  return RunInOwnDirectory(*row, {argv, argv + argc}, [&] { return ReadAndRun(name, argc, argv, row); });
 }
 
 // `argv` is the call as it was typed.

@@ -111,6 +111,7 @@ class ReservedOutput {
   ReservedOutput& operator=(const ReservedOutput&) = delete;
   ~ReservedOutput() {
     std::fflush(stdout);
+    std::clearerr(stdout);  // nothing has been lost of the real standard output
     dup2(kept_, STDOUT_FILENO);
     close(kept_);
   }

@@ -4,6 +4,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/dispatch.h"
+#include "bindings/cli/standard_output.h"
 #include "chaos/mutants/environment.h"
 #include "reference/runtime/posix/heap.h"
 #include "reference/runtime/posix/name_services.h"
@@ -35,5 +36,5 @@ int main(int argc, char** argv) {
   kp::runtime::posix::UseOwnNameServices();
   kp::wire::IgnoreOpensslSettings();
   kp::chaos::TakeMutantFromEnvironment();
-  return kp::cli::Dispatch(argc, argv);
+  return kp::cli::WithOutputChecked(kp::cli::Dispatch(argc, argv));
 }

@@ -19,6 +19,7 @@ namespace kp::cli {
 namespace {
 
 constexpr Duration kLongestSilence = 10s;
+constexpr int kOutputIsLost = 3;  // the exit code for a fault of the environment
 
 std::atomic<Watchdog*> active_watchdog = nullptr;
 std::atomic<Duration> last_output{};  // since the watchdog's start
@@ -29,9 +30,9 @@ Duration MonotonicTime() {
   return std::chrono::seconds(now.tv_sec) + Duration(now.tv_nsec);
 }
 
-void WriteText(int fd, std::string_view text) {
-  // Output that cannot be written is lost: there is nowhere to report that.
-  if (!text.empty() && write(fd, text.data(), text.size()) < 0) return;
+// Returns false if the text is lost although somebody may read it.
+bool WriteText(int fd, std::string_view text) {
+  return text.empty() || write(fd, text.data(), text.size()) == std::ssize(text) || errno == EPIPE;
 }
 
 // A delay of 0 stops the timer.
@@ -120,8 +121,8 @@ void Watchdog::Act() {
     if (now >= steps.back()) {
       SayWait("--timeout has passed; stopped waiting for ", now);
       WriteText(STDERR_FILENO, options_.last_words.error);
-      WriteText(STDOUT_FILENO, options_.last_words.output);
-      _exit(options_.last_words.exit_code);
+      const bool is_written = WriteText(STDOUT_FILENO, options_.last_words.output);
+      _exit(is_written || options_.last_words.exit_code != 0 ? options_.last_words.exit_code : kOutputIsLost);
     }
     for (; now >= steps.at(interruptions_); ++interruptions_) {
       fixtures::is_out_of_time = true;

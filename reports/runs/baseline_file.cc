@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "reports/runs/own_directory.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {
@@ -21,8 +22,8 @@ bool IsDefaultDirectory(const std::string& baseline) {
   std::error_code error;
   const fs::path path = fs::absolute(baseline, error).lexically_normal();
   for (const std::string_view name : {kLatest, std::string_view("hunt"), std::string_view("hunt-kubernetes")}) {
-    const fs::path own = fs::absolute(fs::path("runs") / name, error).lexically_normal();
-    if (path == own || path.parent_path() == own) return true;
+    const std::string own = fs::absolute(fs::path("runs") / name, error).lexically_normal().string();
+    if (IsAlternativeOf(own, path.string()) || IsAlternativeOf(own, path.parent_path().string())) return true;
   }
   return false;
 }

@@ -4,7 +4,10 @@
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
+#include <map>
+#include <optional>
 #include <set>
+#include <utility>
 
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/secrets/redaction.h"
@@ -23,10 +26,20 @@ constexpr char kEarlier[] = "earlier";
 constexpr size_t kNumberWidth = 4;
 constexpr int kHeadLines = 30;
 
+// The files beside kReportFiles that state a verdict.
+constexpr const char* kOtherVerdicts[] = {"audit.json", "audit.sarif", "verdicts.json"};
+
+// The report of an earlier search. It is replaced before this one has settings to compare with those of that one.
+struct ReplacedReport {
+  std::map<std::string, std::string> files;  // by name
+  bool has_failed = false;
+};
+
 struct OwnRun {
   std::vector<std::string> words;
   std::string kind;
-  std::set<std::string> directories;  // that it has written to
+  std::set<std::string> directories;  // whose files are its own
+  std::optional<ReplacedReport> replaced;
 };
 
 OwnRun& Own() {
@@ -34,10 +47,9 @@ OwnRun& Own() {
   return *own;
 }
 
-// Afterwards, the files there are this run's own.
-bool IsFirstVisit(const std::string& directory) {
+std::string KeyOf(const std::string& directory) {
   std::error_code ignored;
-  return Own().directories.insert((fs::absolute(directory, ignored) / "").lexically_normal().string()).second;
+  return (fs::absolute(directory, ignored) / "").lexically_normal().string();
 }
 
 // "hunt store" for "kubeproof hunt store --seed 1".
@@ -94,7 +106,34 @@ bool IsRepeatedBy(const EarlierRun& run, const fs::path& directory) {
          run.command == Redacted("kubeproof " + reports::ShellLine(Own().words));
 }
 
-Status SetAside(const fs::path& directory, std::string kind) {
+// The subdirectories with the reports of the earlier run's experiments or Python tests, unless those have failed.
+std::vector<fs::path> PartsWithoutFailure(const fs::path& directory) {
+  const std::string kind = RunIn(directory).kind;
+  std::vector<fs::path> parts;
+  std::error_code error;
+  for (const fs::directory_entry& entry : fs::directory_iterator(directory, error)) {
+    const fs::path results = entry.path() / "results.json";
+    if (kind.empty() || entry.is_symlink(error) || !IsOwnReportFile(results.string())) continue;
+    if (!RunIn(entry).has_failed && !IsOwnInput(entry.path().string()) && !IsOwnInput(results.string()))
+      parts.push_back(entry.path());
+  }
+  // Any other subdirectory may be that of an independent run.
+  const Result<std::string> results = parts.empty() ? std::string() : ReadFile((directory / "results.json").string());
+  std::erase_if(parts, [&](const fs::path& part) {
+    const std::string name = part.filename().string();
+    return kind == "chaos run" ? !ParseInt(name) : !results.ok() || !results->contains('"' + name + "/report.html\"");
+  });
+  return parts;
+}
+
+void RemoveOwnFile(const fs::path& path) {
+  std::error_code ignored;
+  const bool is_writable = (fs::status(path, ignored).permissions() & fs::perms::owner_write) != fs::perms::none;
+  if (is_writable && IsOwnReportFile(path.string()) && !IsOwnInput(path.string())) fs::remove(path, ignored);
+}
+
+// With `replaced`, the report in the directory is this run's already, and stays there.
+Status SetAside(const fs::path& directory, std::string kind, const std::optional<ReplacedReport>& replaced = {}) {
   std::ranges::replace(kind, ' ', '-');
   std::error_code error;
   fs::create_directories(directory / kEarlier, error);
@@ -105,9 +144,10 @@ Status SetAside(const fs::path& directory, std::string kind) {
             (std::string(kNumberWidth - std::min(kNumberWidth, digits.size()), '0') + digits + "-" + kind);
     if (fs::create_directory(place, error)) break;
   }
-  std::vector<fs::path> files;
+  std::vector<fs::path> files = PartsWithoutFailure(directory);
   for (const fs::directory_entry& entry : error ? fs::directory_iterator() : fs::directory_iterator(directory, error)) {
     const fs::path name = entry.path().filename();
+    if (replaced && std::ranges::contains(kReportFiles, name.string())) continue;
     const bool is_of_hunt = name == "operator.log" || name == "permissions.txt" || name == "fields-without-effect.txt";
     // The other directories of findings have names that no later run uses.
     std::error_code absent;
@@ -125,6 +165,9 @@ Status SetAside(const fs::path& directory, std::string kind) {
   }
   if (error)
     return {Code::kPermissionDenied, "cannot keep the earlier run in " + directory.string() + ": " + error.message()};
+  for (const auto& [name, text] : replaced.value_or(ReplacedReport()).files) {
+    if (Status written = WriteFile((place / name).string(), text); !written.ok()) return written;
+  }
   std::fprintf(stderr, "kubeproof: moved the files of the earlier run to %s\n",
                reports::Printable(place.string()).c_str());
   return Status::Ok();
@@ -137,26 +180,68 @@ void SetOwnCommand(const std::vector<std::string>& words) {
   Own().kind = KindOf(Join(words, " "));
 }
 
+std::string OwnKind() { return Own().kind; }
+
 bool IsOwnInput(const std::string& path) {
   std::error_code absent;
-  return std::ranges::any_of(Own().words, [&](const std::string& word) { return fs::equivalent(word, path, absent); });
+  return std::ranges::any_of(Own().words, [&](std::string_view word) {
+    if (word.starts_with('-')) word.remove_prefix(word.find('=') + 1);  // npos + 1 is 0
+    return fs::equivalent(word, path, absent);
+  });
 }
 
 Status SetAsideOtherRun(const std::string& directory) {
-  if (Own().kind.empty() || !IsFirstVisit(directory)) return Status::Ok();
+  if (Own().kind.empty() || Own().directories.contains(KeyOf(directory))) return Status::Ok();
   const EarlierRun run = RunIn(directory);
-  const bool has_findings = run.has_failed && !IsRepeatedBy(run, directory);
-  return !run.kind.empty() && (run.kind != Own().kind || has_findings) ? SetAside(directory, run.kind) : Status::Ok();
+  // text of: the command line
+  const bool may_replace_failure = Own().kind.starts_with("hunt ")
+                                       ? std::ranges::contains(Own().words, std::string_view("--resume"))
+                                       : IsRepeatedBy(run, directory);
+  if (!run.kind.empty() && (run.kind != Own().kind || (run.has_failed && !may_replace_failure))) {
+    if (Status kept = SetAside(directory, run.kind); !kept.ok()) return kept;
+  }
+  Own().directories.insert(KeyOf(directory));
+  return Status::Ok();
+}
+
+Status MakeWayForRun(const std::string& directory) {
+  Own().directories.clear();
+  Own().replaced.reset();
+  const Status kept = SetAsideOtherRun(directory);
+  const EarlierRun run = RunIn(directory);
+  for (const fs::path& part : PartsWithoutFailure(directory)) RemoveVerdicts(part.string());
+  if (!kept.ok() && !run.has_failed) RemoveVerdicts(directory);
+  if (!kept.ok()) return kept;
+  for (const char* name : kOtherVerdicts) RemoveOwnFile(fs::path(directory) / name);
+  ReplacedReport& replaced = Own().replaced.emplace(ReplacedReport{.has_failed = run.has_failed});
+  if (!IsOwnReportFile(directory + "/search.json")) return Status::Ok();
+  for (const char* name : kReportFiles) {
+    const std::string path = directory + "/" + name;
+    if (!IsOwnReportFile(path)) continue;
+    if (Result<std::string> text = ReadFile(path); text.ok()) replaced.files[name] = std::move(*text);
+  }
+  return Status::Ok();
+}
+
+void RemoveVerdicts(const std::string& directory) {
+  for (const char* name : kReportFiles) RemoveOwnFile(fs::path(directory) / name);
+  for (const char* name : kOtherVerdicts) RemoveOwnFile(fs::path(directory) / name);
+}
+
+// The run has failed to start for another reason, which is the one to report.
+void KeepReplacedFailure(const std::string& directory) {
+  const std::optional<ReplacedReport> replaced = std::exchange(Own().replaced, std::nullopt);
+  if (replaced && replaced->has_failed && !replaced->files.empty()) (void)SetAside(directory, Own().kind, replaced);
 }
 
 Status SetAsideEarlierSearch(const std::string& directory, const std::string& settings, bool resumes) {
-  const EarlierRun run = RunIn(directory);
-  if (run.kind.empty() || run.kind != Own().kind) return SetAsideOtherRun(directory);
-  if (!IsFirstVisit(directory)) return Status::Ok();
+  if (Status kept = SetAsideOtherRun(directory); !kept.ok()) return kept;
+  const std::optional<ReplacedReport> replaced = std::exchange(Own().replaced, std::nullopt);
   const api::Value ledger = ReadJson(fs::path(directory) / "search.json");
-  const bool has_failed = run.has_failed || !ledger["findings"].empty();
+  if (Own().kind.empty() || !IsOwnReportFile(directory + "/search.json")) return Status::Ok();
+  const bool has_failed = (replaced && replaced->has_failed) || !ledger["findings"].empty();
   const bool is_another = !ledger.is_null() && Redacted(ledger["options"].AsString()) != Redacted(settings);
-  return (has_failed && !resumes) || is_another ? SetAside(directory, run.kind) : Status::Ok();
+  return (has_failed && !resumes) || is_another ? SetAside(directory, Own().kind, replaced) : Status::Ok();
 }
 
 std::vector<std::string> RunsIn(const std::string& directory) {

@@ -11,6 +11,9 @@ namespace kp::cli {
 // The first line of the YAML files among them.
 inline constexpr std::string_view kReportComment = "# Written by kubeproof.\n";
 
+// The files that every run has.
+inline constexpr const char* kReportFiles[] = {"results.json", "junit.xml", "summary.md", "report.html"};
+
 // Whether the name and the content of the file are those of a report.
 bool IsOwnReportFile(const std::string& path);
 

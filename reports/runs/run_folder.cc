@@ -6,6 +6,7 @@
 #include "fixtures/user/files/whole_file.h"
 #include "reports/render.h"
 #include "reports/runs/earlier_run.h"
+#include "reports/runs/own_directory.h"
 #include "reports/runs/report_file.h"
 
 namespace kp::cli {
@@ -42,6 +43,7 @@ Result<std::string> MakeRunFolder(const std::string& wanted, WallTime started, s
     if (Status kept = SetAsideOtherRun(wanted); !kept.ok()) return kept;
     return wanted;
   }
+  if (std::string own = OwnDirectory(); !own.empty()) return own;
   fs::create_directories(kRuns, error);
   if (error) return CannotWrite(kRuns, error);
   const fs::path base = kRuns / FolderName(started);

@@ -14,8 +14,8 @@ namespace kp::cli {
 inline constexpr std::string_view kLatest = "latest";
 inline constexpr std::string_view kLatestOfPython = "latest-python";
 
-// The folder's path: `wanted`, or runs/<time>, which `latest` then names unless it is empty. Made now, so that a run
-// does not end in "cannot write".
+// Creates the directory, and returns its path. That is `wanted`, or else the one that the run owns (see
+// own_directory.h), or else runs/TIME, which `latest` then points to unless it is empty.
 Result<std::string> MakeRunFolder(const std::string& wanted, WallTime started, std::string_view latest = kLatest);
 
 // For a command that has a results.json or a report.html of its own format.

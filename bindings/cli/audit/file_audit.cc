@@ -23,6 +23,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
+#include "reports/runs/own_directory.h"
 #include "reports/runs/report_file.h"
 #include "reports/sarif.h"
 #include "reports/verdict.h"
@@ -97,6 +98,7 @@ class FileAuditRun {
 
   int Run(const std::vector<std::string>& arguments) {
     if (command_.plan) return ShowSteps();
+    if (command_.output.empty() && KeepsOut()) AbandonDirectory();
     reports::RunRecord record = BeginRun(arguments);
     record.backends = {files_.stock.given() ? "process" : "sim"};
     record.seed = 1;

@@ -38,7 +38,10 @@ CombinedReport::CombinedReport(std::string directory, std::vector<std::string> n
 }
 
 std::string CombinedReport::Begin() {
-  if (!Combines() || directory_.empty()) return directory_;
+  if (!Combines()) return directory_;
+  // Finish reports a directory that cannot be created.
+  if (const auto made = MakeRunFolder(directory_, all_.started); made.ok()) directory_ = *made;
+  if (directory_.empty()) return directory_;
   // An earlier run's results must not count. If they cannot be moved, the experiment cannot write there either.
   if (SetAsideOtherRun(Subdirectory()).ok()) (void)RemoveReportFile(Subdirectory() + "/results.json");
   return Subdirectory();

@@ -1,5 +1,5 @@
-// The report and the verdict of `chaos run` with several experiments. With --out DIR, each writes to a numbered
-// subdirectory, and DIR has the results of all.
+// The report and the verdict of `chaos run` with several experiments. Each writes to a numbered subdirectory, and
+// the run's directory has the results of all.
 #pragma once
 
 #include <optional>
@@ -28,7 +28,7 @@ class CombinedReport {
   std::string Subdirectory() const { return directory_ + "/" + std::to_string(codes_.size() + 1); }
   reports::RunRecord Record() const;
 
-  const std::string directory_;
+  std::string directory_;
   const std::vector<std::string> names_;
   std::vector<int> codes_;
   int64_t passed_ = 0;

@@ -110,7 +110,7 @@ int ShowRisks(fixtures::Cluster& cluster, const AuditCommand& flags) {
   const auto directory = MakeRunFolder(flags.output, cluster.env().Wall(), "");
   Status written = directory.ok() ? WriteReportFile(*directory + "/audit.json", json) : directory.status();
   if (written.ok()) written = WriteReportFile(*directory + "/report.html", audit::OverviewPage(overview));
-  if (!written.ok()) return Complain("chaos", written.message(), flags.output.empty() ? kNothingToJudge : kEnvironment);
+  if (!written.ok()) return Complain("chaos", written.message(), kEnvironment);
   std::fprintf(flags.format == "json" ? stderr : stdout, "report, with the fixes: %s/report.html\n",
                directory->c_str());
   return kNothingToJudge;

@@ -36,6 +36,7 @@
 #include "reports/literal_text.h"
 #include "reports/pass_trimmer.h"
 #include "reports/run_findings.h"
+#include "reports/runs/own_directory.h"
 #include "reports/runs/run_folder.h"
 #include "reports/verdict.h"
 
@@ -73,14 +74,13 @@ class ConformRun {
     Result<std::optional<RunBaseline>> baseline = ReadBaseline(options_, run_);
     if (!baseline.ok()) return Complain(kUsage, baseline.status().message());
     baseline_ = std::move(*baseline);
-    if (Status opened = report_.Open(options_.out, run_.started); !opened.ok()) {
-      return Complain(kEnvironment, opened.message());
-    }
+    const Result<std::string> directory = MakeRunFolder(options_.out, run_.started);
+    if (!directory.ok()) return Complain(kEnvironment, directory.status().message());
+    directory_ = *directory;
     Checkpoint();
     const Status started = Start(make_plan);
     // An error that comes with an interruption is probably its effect.
     if (!started.ok() && run_.aborted.empty() && !BlameCluster(started)) return GiveUp(started.message());
-    report_.Commit();
     if (run_.aborted.empty()) {
       expected_ = lists.For(ServerVersion(), hosts_.front()->Release(),
                             [this](const std::string& line) { progress_.Say(line); });
@@ -123,7 +123,7 @@ class ConformRun {
       const fixtures::Waiting waiting(is_remote ? "the probes of admission, the test image and the add-ons"
                                                 : "the local cluster to start");
       started_hosts_.push_back(host.get());
-      host->ReportTo(report_.directory());
+      host->ReportTo(directory_);
       host->Expect(EntriesOf(plan_, *host));
       const Status status = host->Start();
       if (IsStopped()) break;
@@ -155,13 +155,10 @@ class ConformRun {
     return true;
   }
 
-  // A run that cannot start must not take the place of the last report.
   int GiveUp(const std::string& why) {
+    run_.aborted = "it could not start, and its output says why";
+    Checkpoint();
     watchdog_.SetLastWords({.exit_code = kEnvironment});
-    const Status discarded = report_.Discard();
-    if (!discarded.ok()) Complain(kEnvironment, discarded.message());
-    if (discarded.ok() && report_.has_earlier())
-      progress_.Say(report_.directory() + " keeps the report of an earlier run");
     return Complain(kEnvironment, why);
   }
 
@@ -199,7 +196,7 @@ class ConformRun {
     const Time began = env_.Now();
     RunRecord run = Judged(Abridged(run_));
     if (run.aborted.empty()) run.aborted = kStillRunning;
-    (void)WriteRun(report_.directory(), run);
+    (void)WriteRun(directory_, run);
     if (run_.aborted.empty()) run.aborted = watchdog_.Reason();
     SetLastWords(run);
     checkpoint_period_ = std::max<Duration>(1s, kCheckpointSpacing * (env_.Now() - began));
@@ -214,8 +211,7 @@ class ConformRun {
     watchdog_.SetLastWords(
         {verdict.exit_code(),
          MayLeaveObjects() ? "objects of the run may be left; the --clean-up command above removes them\n" : "",
-         "report: " + reports::Printable(report_.directory()) + "/report.html\n" + reports::VerdictLine(verdict) +
-             "\n"});
+         "report: " + reports::Printable(directory_) + "/report.html\n" + reports::VerdictLine(verdict) + "\n"});
   }
 
   bool MayLeaveObjects() const { return is_planned_ && hosts_.front()->backend() == Backend::kRemote; }
@@ -228,14 +224,14 @@ class ConformRun {
       const Watchdog::Pause pause;
       run = Judged(std::move(run_));
       AddDocumentation(options_.selection, run);
-      run.findings = ConformanceFindings(run, report_.directory());
+      run.findings = ConformanceFindings(run, directory_);
       const conformance::GuestRun* guest = options_.shape.quick ? hosts_.front()->Guest() : nullptr;
       if (guest != nullptr) own_.fields = ShowHealth(guest->health(), run);
       PrintSummary(run, hosts_, faults_, tls_worlds_);
       if (CoversWholePages(options_.selection))
         std::printf("documentation: %s\n", reports::Describe(run.documentation.counts).c_str());
       // The clean-up may take long, and the job may be killed meanwhile.
-      if (MayLeaveObjects()) (void)WriteRun(report_.directory(), run, own_);
+      if (MayLeaveObjects()) (void)WriteRun(directory_, run, own_);
       SetLastWords(run);
       if (!MayLeaveObjects()) return Report(std::move(run));
     }
@@ -248,7 +244,7 @@ class ConformRun {
     run.duration = env_.Now() - started_;
     std::printf("the run took %s\n",
                 FormatDuration(std::chrono::duration_cast<std::chrono::milliseconds>(run.duration)).c_str());
-    const int code = Conclude("conform", std::move(run), {.directory = report_.directory(), .own = own_});
+    const int code = Conclude("conform", std::move(run), {.directory = directory_, .own = own_});
     watchdog_.SetLastWords({.exit_code = code});
     return code;
   }
@@ -469,7 +465,7 @@ class ConformRun {
   RunRecord run_;                        // the results of finished tests, in the order of their ends
   std::map<size_t, size_t> repeatable_;  // the position of a job's result, if its first attempt did not pass
   std::optional<RunBaseline> baseline_;
-  RunReport report_;
+  std::string directory_;
   OwnFiles own_;
   runtime::Timer checkpoint_timer_{env_};
   Duration checkpoint_period_{};

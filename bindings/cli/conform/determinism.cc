@@ -156,7 +156,7 @@ int CheckDeterminism(const Plan& plan, const ConformOptions& options) {
     run.claim.Limit("this check ignores that " + *failed.begin() +
                     (failed.size() > 1 ? " and " + std::to_string(failed.size() - 1) + " more tests fail" : " fails"));
   }
-  return Conclude("conform", std::move(run), {.directory = options.out});
+  return Conclude("conform", std::move(run), {.directory = options.out, .otherwise = DefaultDirectory::kLatest});
 }
 
 int PrintTranscripts(const Plan& plan, const ConformOptions& options) {

@@ -239,19 +239,6 @@ class Job(unittest.TestCase):
         self.assertRegex(output, "\nNO VERDICT: the run ended early: timed out after 3s.*\n$")
         self.assertTrue(wait_until(lambda: not is_alive((self.directory / "pid").read_text().strip()), 60))
 
-    def test_a_run_that_cannot_start_keeps_the_earlier_report(self):
-        def files():
-            return {path.name: (path.read_bytes(), path.stat().st_mtime_ns)
-                    for path in (self.directory / "out").iterdir()}
-
-        self.conform(0, "out")
-        before = files()
-        (self.directory / "config").unlink()
-        self.assertIn("out keeps the report of an earlier run", self.conform(3, "out"))
-        self.assertEqual(before, files())
-        self.conform(3, "new")
-        self.assertFalse((self.directory / "new").exists())
-
 
 if __name__ == "__main__":
     options, rest = argument_parser().parse_known_args()

@@ -78,11 +78,15 @@ int ReplayRun(const RunFlags& flags) {
     std::printf("it was recorded with %s\n", replay->mutant.empty() ? "no mutant" : replay->mutant.c_str());
   }
   PrintValidity(verdict);
-  // Conclude reports a directory that cannot be written.
   const std::vector<reports::Judgement> judgements = ShowsNothing(verdict)
                                                          ? std::vector{JudgementOf("replay", claim)}
                                                          : JudgementsOf(replay->workload, verdict, claim);
-  const bool has_page = !flags.output.empty() && WriteRecordedRun(flags.output, recording, judgements).ok();
+  const Status written = flags.output.empty() ? Status::Ok() : WriteRecordedRun(flags.output, recording, judgements);
+  if (!written.ok()) {
+    const int code = Complain("run", written.message(), kEnvironment);
+    if (claim.refutations.empty()) return code;
+  }
+  const bool has_page = !flags.output.empty() && written.ok();
   AddOnlyResult(run, {.id = "run/" + replay->workload, .backend = flags.backend, .seed = replay->seed}, claim,
                 "invalid-history");
   return Conclude("run", std::move(run),

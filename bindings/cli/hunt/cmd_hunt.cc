@@ -47,7 +47,7 @@ int ShowSelection(const chaos::HuntOptions& options, Duration time) {
 
 struct StoreHuntFlags {
   chaos::HuntOptions options{.mutant = ActiveMutant()};
-  SearchStart start{.usual_directory = "runs/hunt"};
+  SearchStart start;
   bool list = false;
   bool dry_run = false;
 };

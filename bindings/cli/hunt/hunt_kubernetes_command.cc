@@ -17,13 +17,12 @@
 #include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"
-#include "reports/runs/earlier_run.h"
+#include "reports/runs/own_directory.h"
 
 namespace kp::cli {
 namespace {
 
 constexpr char kSystemEtcd[] = "/usr/bin/etcd";
-constexpr char kUsualHuntDirectory[] = "runs/hunt-kubernetes";
 constexpr Duration kProgressPeriod = 30s;
 
 int ListKnown() {
@@ -168,7 +167,7 @@ Result<hunt::Checkpoint> ReadCheckpoint(const std::string& directory, const Sear
 }
 
 Result<hunt::Checkpoint> LoadCheckpoint(const SearchFlags& wanted) {
-  for (const std::string& run : RunsIn(wanted.out)) {
+  for (const std::string& run : RunsToResume(wanted.out)) {
     if (Result<hunt::Checkpoint> checkpoint = ReadCheckpoint(run, wanted); checkpoint.ok()) return checkpoint;
   }
   return ReadCheckpoint(wanted.out, wanted);
@@ -278,7 +277,7 @@ Status SearchArena(const SearchFlags& wanted, const Arenas& arenas, const hunt::
 }
 
 int SearchForBugs(SearchFlags wanted, reports::RunRecord run) {
-  if (wanted.out.empty()) wanted.out = kUsualHuntDirectory;
+  if (wanted.out.empty()) wanted.out = OwnDirectory();
   const Result<hunt::Checkpoint> start = wanted.resume ? LoadCheckpoint(wanted) : hunt::Checkpoint();
   if (!start.ok()) return Complain(kHuntKubernetes, "--resume: " + start.status().message(), kUsage);
   // The time in which releases are installed does not count.

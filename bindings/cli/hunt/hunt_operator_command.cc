@@ -227,7 +227,7 @@ int RunHuntOperatorWith(const HuntOperatorHooks& hooks, int argc, char** argv) {
   const Result<std::unique_ptr<operators::HostRelay>> relay = StartRelay(hunted);
   if (!relay.ok()) return Complain("hunt", "--allow-host: " + relay.status().message(), kEnvironment);
   SearchStart start{wanted.out};
-  if (!wanted.IsReplay()) start = {wanted.out, kUsualHuntDirectory, wanted.time, SettingsOf(wanted), wanted.resume};
+  if (!wanted.IsReplay()) start = {wanted.out, wanted.time, SettingsOf(wanted), wanted.resume};
   start.migration = operators::MigrateSentences;
   Result<search::Campaign> campaign = BeginSearch(start);
   if (!campaign.ok()) return Complain("hunt", campaign.status().message(), kUsage);

@@ -7,6 +7,7 @@
 #include "fixtures/user/environment/user_network.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
+#include "reports/runs/own_directory.h"
 
 namespace kp::cli {
 namespace {
@@ -164,7 +165,7 @@ Status ParseHuntOperatorFlags(int argc, char** argv, HuntOperatorFlags& wanted) 
     hunt.hunted.ready = *ready;
   }
   if (flags.Given("nodes")) hunt.hunted.nodes = wanted.nodes;
-  const std::string usual_log = (wanted.out.empty() ? kUsualHuntDirectory : wanted.out) + "/operator.log";
+  const std::string usual_log = (wanted.out.empty() ? OwnDirectory(kUsualHuntDirectory) : wanted.out) + "/operator.log";
   hunt.hunted.log = Absolute(flags.Given("log") ? wanted.log : usual_log);
   wanted.time = *time;
   hunt.seed = static_cast<uint64_t>(wanted.seed);

@@ -14,6 +14,7 @@
 #include "reference/base/strings.h"
 #include "reference/kubelet/simulated/sim_rules.h"
 #include "reports/replay_command.h"
+#include "reports/runs/own_directory.h"
 
 namespace kp::cli {
 namespace {
@@ -185,7 +186,8 @@ bool ResumesEarlierRelease(HuntOperatorFlags wanted) {
     return false;
   wanted.objects = {kUsualSamples};
   return ReadDefinitions(wanted, wanted.hunt.hunted).ok() && ReadScenarios(wanted).ok() &&
-         search::LoadLedger(wanted.out.empty() ? kUsualHuntDirectory : wanted.out, SettingsOf(wanted)).ok();
+         search::LoadLedger(wanted.out.empty() ? OwnDirectory(kUsualHuntDirectory) : wanted.out, SettingsOf(wanted))
+             .ok();
 }
 
 }  // namespace

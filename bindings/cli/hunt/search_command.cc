@@ -9,23 +9,20 @@
 #include "fixtures/counted.h"
 #include "reports/literal_text.h"
 #include "reports/runs/earlier_run.h"
+#include "reports/runs/own_directory.h"
 
 namespace kp::cli {
 
 Result<search::Campaign> BeginSearch(const SearchStart& start) {
   search::CatchInterruptions();
-  const std::string path = start.out.empty() ? start.usual_directory : start.out;
+  const std::string path = start.out.empty() ? OwnDirectory() : start.out;
   const Result<search::Ledger> earlier =
       start.resume ? search::LoadLedger(path, start.settings, start.migration) : search::Ledger();
   if (!earlier.ok()) return Status(Code::kInvalidArgument, "--resume: " + earlier.status().message());
   if (Status kept = path.empty() ? Status::Ok() : SetAsideEarlierSearch(path, start.settings, start.resume); !kept.ok())
     return kept;
   Result<search::RunDirectory> directory = path.empty() ? search::RunDirectory() : search::RunDirectory::Open(path);
-  if (!directory.ok()) {
-    if (!start.out.empty()) return Status(Code::kInvalidArgument, "--out: " + directory.status().message());
-    std::fprintf(stderr, "kubeproof: warning: the results are not stored: %s\n", directory.status().message().c_str());
-    directory = search::RunDirectory();
-  }
+  if (!directory.ok()) return Status(Code::kInvalidArgument, "--out: " + directory.status().message());
   search::Campaign campaign({start.time, *directory, start.settings}, *earlier);
   // Otherwise --resume could continue an older search.
   if (Status saved = campaign.Save(); !saved.ok()) return saved;

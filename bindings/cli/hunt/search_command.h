@@ -12,8 +12,7 @@
 namespace kp::cli {
 
 struct SearchStart {
-  std::string out;                   // as given by --out, or ""
-  std::string usual_directory = {};  // without --out; "" stands for a new one in runs/, for the reports
+  std::string out;  // as given by --out, or "" for the directory that the run owns
   std::optional<Duration> time = std::nullopt;
   std::string settings = {};  // see search::CampaignOptions
   bool resume = false;

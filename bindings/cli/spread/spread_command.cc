@@ -17,6 +17,7 @@
 #include "reference/containers/kernel/interruption.h"
 #include "reports/literal_text.h"
 #include "reports/replay_command.h"
+#include "reports/runs/own_directory.h"
 #include "reports/verdict.h"
 
 namespace kp::cli {
@@ -122,7 +123,7 @@ int SpreadSeeds(std::string_view command, SpreadFlags wanted) {
   const Result<int> most_seeds = CheckCommand(command, wanted);
   if (!most_seeds.ok() && most_seeds.status().code() == Code::kUnavailable) return UnlessInterrupted(command, kUsage);
   if (!most_seeds.ok()) return Complain(command, most_seeds.status().message(), kEnvironment);
-  if (wanted.out.empty() && command == kSpreadHunt) wanted.out = "runs/hunt-kubernetes";
+  if (wanted.out.empty() && command == kSpreadHunt) wanted.out = OwnDirectory();
   if (wanted.shards == 0) wanted.shards = spread::DefaultShardCount(wanted.seeds.count, wanted.parallel, *most_seeds);
   return DeliverAndRun(command, wanted, std::nullopt, command == kSpreadHunt ? ReportSpreadHunt : ReportSpreadRun);
 }
@@ -134,7 +135,7 @@ int SpreadOperatorHunt(SpreadFlags wanted) {
     const int code = layer.status().code() == Code::kUnavailable ? kEnvironment : kUsage;
     return UnlessInterrupted(kSpreadOperator, Complain(kSpreadOperator, layer.status().message(), code));
   }
-  wanted.out = hunt->out.empty() ? kUsualHuntDirectory : hunt->out;
+  wanted.out = hunt->out.empty() ? OwnDirectory() : hunt->out;
   wanted.image.layer = std::move(layer->archive);
   const auto& shipped = hunt->hunt.hunted.release.shipped;
   return DeliverAndRun(kSpreadOperator, wanted, spread::OperatorInImage{layer->digest, shipped ? shipped->ns() : ""},

@@ -25,7 +25,8 @@ from .session import current
 __all__ = [
     "Awaited", "Cluster", "FaultInterval", "Faults", "History", "Kube", "Pending", "Store", "Stream", "Watch",
     "catalogue_note", "checkers", "fault_named", "find_program", "models", "mutant", "parse_yaml", "run", "set_mutant",
-    "workloads", "write_history", "write_run", "Injection", "Proxy", "fault_rows", "library_experiment",
+    "workloads", "write_history", "write_run", "take_directory", "leave_directory",
+    "Injection", "Proxy", "fault_rows", "library_experiment",
     "validate_experiment", "decide", "write_results", "Gateway", "helm_environment", "kustomize_commands",
     "objects_of", "parse_pod_patch", "patched_pod", "policy_in",
 ]
@@ -88,6 +89,16 @@ def redacted(text: str) -> str:
     valid = text.encode("utf-8", "backslashreplace").decode("utf-8")
     result: str = current.get().ask("redacted", valid)
     return text if result == valid else result
+
+
+def take_directory(directory: str, json: str) -> None:
+    """Locks the directory of a session's report, or a new one for "", and writes a report without a verdict there."""
+    current.get().ask("take_directory", directory, json)
+
+
+def leave_directory(reason: str) -> None:
+    """Unlocks it. A report without a verdict that is still there gets the reason, or is removed if there is none."""
+    current.get().ask("leave_directory", reason)
 
 
 def write_run(folder: str, json: str) -> str:

@@ -7,6 +7,7 @@
 #include "fixtures/user/secrets/sources.h"
 #include "reports/render.h"
 #include "reports/runs/earlier_run.h"
+#include "reports/runs/own_directory.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::python {
@@ -29,6 +30,19 @@ api::Value HideSecrets(Session&, const api::Value& objects, const api::Value& ar
 }
 
 api::Value RedactedText(Session&, const std::string& text) { return cli::Redacted(text); }
+
+// For a session of pytest. `json` has the tool and the start time.
+api::Value TakeDirectory(Session&, const std::string& wanted, const std::string& json) {
+  cli::SetOwnCommand({"python"});
+  Must(cli::TakeDirectory({.named = wanted, .latest = cli::kLatestOfPython}, Must(reports::ParseJson(json))));
+  return nullptr;
+}
+
+// Without a reason, the session had nothing to report.
+api::Value LeaveDirectory(Session&, const std::string& reason) {
+  reason.empty() ? cli::AbandonDirectory() : cli::LeaveDirectory(reason);
+  return nullptr;
+}
 
 // The folder.
 api::Value WriteRun(Session&, const std::string& wanted, const std::string& json) {
@@ -65,6 +79,8 @@ void AddReports(Methods& methods) {
   methods["catalogue_note"] = MethodOf(CatalogueNote);
   methods["hide_secrets"] = MethodOf(HideSecrets);
   methods["redacted"] = MethodOf(RedactedText);
+  methods["take_directory"] = MethodOf(TakeDirectory);
+  methods["leave_directory"] = MethodOf(LeaveDirectory);
   methods["write_run"] = MethodOf(WriteRun);
   methods["write_results"] = MethodOf(WriteResults);
   methods["write_history"] = MethodOf(WriteHistory);

@@ -15,7 +15,7 @@ import pytest
 
 import _kubeproof
 
-from . import pytest_results
+from . import pytest_directory, pytest_results
 from .cluster import Cluster, connect_store, simulate
 from .errors import Error, Unsupported
 from .faults import Faults
@@ -71,6 +71,10 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption("--kubeproof-report", metavar="DIR", default="",
                     help="the directory for the reports of the session; default: runs/<time>, if there are "
                          "@kubeproof.behaviour tests")
+
+
+def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
+    pytest_directory.take_early(early_config)
 
 
 def pytest_configure(config: pytest.Config) -> None:

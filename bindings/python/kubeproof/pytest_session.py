@@ -12,12 +12,15 @@ import pytest
 
 import _kubeproof
 
+from . import pytest_directory
 from .claim import Decision
+from .errors import Error
 from .pytest_findings import acceptance_warnings
 from .report import Report
 from .session_claim import SessionEvidence
 
 _WITHOUT_VERDICT = "without verdict"  # a category of pytest's summary
+_UNSUITABLE_ENVIRONMENT = 3
 
 
 class Reporter:
@@ -30,6 +33,14 @@ class Reporter:
         self._judges = any([*map(config.getoption, ("--kubeproof-report", "--kubeproof-accept")), _kubeproof.mutant()])
         self._decision: Optional[Decision] = None
         self._folder = ""
+        self._trouble = ""  # why the report could not be written
+
+    def pytest_sessionstart(self) -> None:
+        """Refuses the directory of another run."""
+        try:
+            pytest_directory.take(self._config, self._config.option)
+        except Error as error:
+            pytest.exit(f"kubeproof: {error}", _UNSUITABLE_ENVIRONMENT)
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         """Takes the report of one phase of a test."""
@@ -57,6 +68,10 @@ class Reporter:
     def pytest_sessionfinish(self, session: pytest.Session, exitstatus: int) -> None:
         """The plugin is loaded wherever the package is installed, so it leaves sessions without its tests alone."""
         only_lists = any(getattr(self._config.option, name, False) for name in ("collectonly", "setuponly"))
+        wanted = self._config.getoption("--kubeproof-report")
+        has_report = self._report.has_behaviours or wanted
+        if not has_report and exitstatus in (pytest.ExitCode.OK, pytest.ExitCode.TESTS_FAILED):
+            pytest_directory.leave(self._config)
         if not self._judges or only_lists:
             return
         status = exitstatus
@@ -64,15 +79,16 @@ class Reporter:
             status = pytest.ExitCode.OK
         claim = self._evidence.claim(status, _kubeproof.mutant())
         self._decision = claim.decide()
-        has_not_started = self._decision.valid is None and self._evidence.had_no_cluster
-        if has_not_started:
+        if self._decision.valid is None and self._evidence.had_no_cluster:
             self._decision = self._decision.as_unsuitable_environment()
         if status == pytest.ExitCode.OK:  # pytest's other codes say more than that there is no verdict
             session.exitstatus = self._decision.exit_code
-        wanted = self._config.getoption("--kubeproof-report")
-        if (self._report.has_behaviours or wanted) and not has_not_started:
-            aborted = "interrupted" if exitstatus == pytest.ExitCode.INTERRUPTED else ""
-            self._folder = self._report.write(wanted, claim, aborted=aborted)
+        aborted = "interrupted" if exitstatus == pytest.ExitCode.INTERRUPTED else ""
+        try:
+            self._folder = self._report.write(wanted, claim, aborted=aborted) if has_report else ""
+        except Error as error:
+            self._trouble = str(error)
+            session.exitstatus = session.exitstatus or _UNSUITABLE_ENVIRONMENT
 
     def pytest_terminal_summary(self, terminalreporter: Any) -> None:
         """Explains the tests without a verdict, and names the report."""
@@ -86,6 +102,8 @@ class Reporter:
             terminalreporter.write_line("\n".join([doubt, *(text for _, text in same[0].sections), ""]))
         for warning in acceptance_warnings(self._config, self._report.findings) if self._decision else ():
             terminalreporter.write_line(f"kubeproof: warning: {warning}", yellow=True)
+        if self._trouble:
+            terminalreporter.write_line(f"kubeproof: {self._trouble}", red=True)
         if self._folder:
             content = "behaviours" if self._report.has_behaviours else "report"
             terminalreporter.write_line(f"kubeproof: {content} in {self._folder}/report.html")
@@ -93,5 +111,5 @@ class Reporter:
     def pytest_unconfigure(self) -> None:
         """The verdict is the last line, after pytest's own summary."""
         terminal = self._config.pluginmanager.get_plugin("terminalreporter")
-        if self._decision is not None and terminal is not None:
+        if self._decision is not None and terminal is not None and not (self._trouble and self._decision.valid):
             terminal.write_line(self._decision.line)

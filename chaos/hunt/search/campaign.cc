@@ -5,7 +5,7 @@
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/secrets/redaction.h"
 #include "reference/base/strings.h"
-#include "reports/runs/earlier_run.h"
+#include "reports/runs/own_directory.h"
 
 namespace kp::search {
 namespace {
@@ -25,7 +25,7 @@ Result<Ledger> ReadLedger(const std::string& directory, const std::string& setti
 }  // namespace
 
 Result<Ledger> LoadLedger(const std::string& directory, const std::string& settings, Migration migration) {
-  for (const std::string& run : cli::RunsIn(directory)) {
+  for (const std::string& run : cli::RunsToResume(directory)) {
     if (Result<Ledger> ledger = ReadLedger(run, settings, migration); ledger.ok()) return ledger;
   }
   return ReadLedger(directory, settings, migration);

@@ -104,13 +104,11 @@ TEST(Ledger, RefusesDamagedFiles) {
   }
 }
 
-TEST(RunDirectory, RemovesEarlierReportsAndKeepsEarlierFindings) {
+TEST(RunDirectory, KeepsEarlierFindings) {
   const std::string path = *fixtures::MakeTemporaryFolder("kubeproof-search-");
   const RunDirectory first = *RunDirectory::Open(path);
-  EXPECT_TRUE(first.Save("junit.xml", "").ok());
   EXPECT_TRUE(first.SaveAll("refused-put-jobs", {{"report.md", ""}}).ok());
   EXPECT_EQ(RunDirectory::Open(path)->UnusedPath("refused/PUT jobs!"), path + "/refused-put-jobs-2");
-  EXPECT_FALSE(std::filesystem::exists(path + "/junit.xml"));
   fixtures::RemoveTemporaryFolder(path);
 }
 

@@ -24,9 +24,6 @@ Result<RunDirectory> RunDirectory::Open(const std::string& path) {
   if (error) return Status(Code::kInvalidArgument, "cannot create " + path + ": " + error.message());
   if (access(path.c_str(), W_OK) != 0) return Status(Code::kInvalidArgument, "cannot write to " + path);
   if (Status kept = cli::SetAsideOtherRun(path); !kept.ok()) return kept;
-  for (const char* name : {"results.json", "junit.xml", "summary.md", "report.html"}) {
-    if (Status removed = cli::RemoveReportFile(path + "/" + name); !removed.ok()) return removed;
-  }
   RunDirectory directory;
   directory.path_ = path;
   return directory;

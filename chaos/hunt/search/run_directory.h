@@ -12,7 +12,7 @@ class RunDirectory {
  public:
   // One that stores nothing.
   RunDirectory() = default;
-  // Creates the directory, and removes the reports of an earlier run, so that they cannot be taken for this one's.
+  // Creates the directory.
   static Result<RunDirectory> Open(const std::string& path);
 
   // "" if nothing is stored.
