@@ -1,6 +1,7 @@
 #include <cstdio>
 #include <initializer_list>
 
+#include "reference/base/strings.h"
 #include "reports/basis_line.h"
 #include "reports/changes.h"
 #include "reports/render.h"
@@ -17,6 +18,13 @@ size_t SequenceLength(unsigned char first) {
   return first >= 0xf0 && first < 0xf5 ? 4 : 0;
 }
 
+// Overlong forms, surrogates, U+FFFE, U+FFFF and codes above U+10FFFF are no characters of XML.
+bool IsCharacter(std::string_view sequence) {
+  if (sequence.size() == 3)
+    return sequence >= "\xe0\xa0" && (sequence < "\xed\xa0" || sequence >= "\xee") && sequence < "\xef\xbf\xbe";
+  return sequence.size() < 3 || (sequence >= "\xf0\x90" && sequence < "\xf4\x90");
+}
+
 // XML 1.0 has no way to write most control characters, not even escaped; and bytes that are no
 // UTF-8 make readers refuse the file.
 std::string Xml(std::string_view text) {
@@ -26,9 +34,9 @@ std::string Xml(std::string_view text) {
     const size_t length = SequenceLength(first);
     bool whole = length > 0 && i + length <= text.size();
     for (size_t k = 1; whole && k < length; ++k) whole = (static_cast<unsigned char>(text[i + k]) & 0xc0) == 0x80;
-    if (!whole || (first < 0x20 && first != '\n' && first != '\t')) {
+    if (!whole || !IsCharacter(text.substr(i, length)) || (first < 0x20 && first != '\n' && first != '\t')) {
       out += "\xef\xbf\xbd";
-      ++i;
+      i += whole ? length : 1;
       continue;
     }
     switch (first) {

@@ -109,6 +109,11 @@ TEST(Junit, WritesNothingThatXmlForbids) {
   run.results[3].message = std::string("a\0b\x1b[31m \xc3\xa4 \xc3 \"&]]>", 19);
   EXPECT_THAT(RenderJunit(run), HasSubstr("message=\"a\xef\xbf\xbd"
                                           "b\xef\xbf\xbd[31m \xc3\xa4 \xef\xbf\xbd &quot;&amp;]]&gt;\""));
+  for (const char* text :
+       {"\ufffe", "\uffff", "\xed\xa0\x80", "\xe0\x80\x80", "\xf0\x80\x80\x80", "\xf4\x90\x80\x80"}) {
+    run.results[3].message = std::string("\ud7ff\ue000\U0010ffff") + text;
+    EXPECT_THAT(RenderJunit(run), HasSubstr("message=\"\ud7ff\ue000\U0010ffff\ufffd\""));
+  }
 }
 
 TEST(Summary, SaysTheVerdictTheCountsAndTheFailures) {
