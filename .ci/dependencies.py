@@ -31,8 +31,8 @@ RUNNER = [f"chaos/experiments/runner/{part}" for part in ("cluster", "plan", "pr
 # The folders outside chaos/experiments that experiments use. They read files by a schema and conditions in CEL, and
 # inject faults into simulated containers.
 FOR_EXPERIMENTS = ["chaos", "chaos/agent", "chaos/agent/host", "chaos/api", "chaos/hunt/operators", "fixtures",
-                   "properties", "reports", BASE, "reference/api", "reference/api/policy", "reference/cel",
-                   "reference/client", "reference/custom", "reference/kubelet", "reference/runtime",
+                   "fixtures/user", "properties", "reports", BASE, "reference/api", "reference/api/policy",
+                   "reference/cel", "reference/client", "reference/custom", "reference/kubelet", "reference/runtime",
                    "reference/transport"]
 # The engines of commands put together what is in their layer and below it, but do not know the command line.
 ENGINES = ["chaos/audit/charts", "chaos/audit/workloads", "chaos/experiments/host", "chaos/experiments/install",
@@ -101,7 +101,7 @@ ARROWS: dict[str, list[str]] = {
     "fixtures/install": ["fixtures", "fixtures/user", *REFERENCE],
     "fixtures/options": ["fixtures", "fixtures/user", *REFERENCE],
     "conformance": ["fixtures", "properties", "reports", BASE, "reference/api", "reference/cel", "reference/runtime",
-                    "reference/client"],
+                    "reference/client", "fixtures/user"],
     # It stands between a client and the API.
     "chaos/api": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/transport", "reference/client"],
     "chaos/hunt/operators": ["chaos/api", "fixtures", "fixtures/user", "properties", "reports", BASE, "reference/api",
@@ -128,7 +128,7 @@ ARROWS: dict[str, list[str]] = {
               "reference/client"],
     "properties": ["fixtures", *REFERENCE],
     # Of properties the histories and what a verdict is: a report reads records.
-    "reports": [BASE, "reference/api", "properties"],
+    "reports": [BASE, "reference/api", "fixtures/user", "properties"],
     "reports/runs": ["fixtures/user", "reports", "properties", *REFERENCE],
     **{engine: [tool for tool in TOOLS if layer_of(tool) <= layer_of(engine)] for engine in ENGINES},
     "bindings": TOOLS,

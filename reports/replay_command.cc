@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <utility>
 
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 
@@ -64,7 +65,7 @@ std::string ReplayCommand(const std::vector<std::string>& arguments, uint64_t se
   }
   words.insert(words.end(), {"--seed", std::to_string(seed)});
   words.insert(words.end(), arguments.begin() + static_cast<ptrdiff_t>(own), arguments.end());
-  return ShellLine(words);
+  return ShellLine(cli::PublicArguments(words));
 }
 
 std::optional<std::vector<std::string>> ReplayWords(std::string_view line) {

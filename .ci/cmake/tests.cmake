@@ -55,6 +55,7 @@ function(kp_add_test name)
   # No test downloads a release of kubeproof, or one from the Kubernetes project, even if micromamba is missing.
   set_tests_properties(${name} PROPERTIES ENVIRONMENT_MODIFICATION
                        "KUBEPROOF_KUBERNETES_MIRROR=set:off;KUBEPROOF_RELEASES=set:off")
+  set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT_MODIFICATION KUBEPROOF_PRIVATE_DIR=set:${CMAKE_BINARY_DIR}/private)
   if(ARG_TIMEOUT)
     set_tests_properties(${name} PROPERTIES TIMEOUT ${ARG_TIMEOUT})
   endif()

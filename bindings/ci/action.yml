@@ -31,6 +31,10 @@ inputs:
   artifact:
     description: Name of the artifact with the reports, which must differ between the jobs of a workflow
     default: kubeproof-${{ github.job }}-${{ strategy.job-index }}
+  upload-private:
+    description: >-
+      With `true`, the artifact also has the private directory, whose logs and values of arguments can contain secrets
+    default: 'false'
 runs:
   using: composite
   steps:
@@ -82,6 +86,7 @@ runs:
       shell: bash
       env:
         COMMANDS: ${{ inputs.run }}
+        UPLOAD_PRIVATE: ${{ inputs.upload-private }}
     - id: baseline
       if: >-
         always() && inputs.baseline != ''

@@ -9,6 +9,9 @@
 # Jobs that extend .kubeproof-with-baseline also get their last run that passed, for
 # `kubeproof conform --baseline "$KUBEPROOF_BASELINE"`. With KUBEPROOF_NEW_BASELINE=true, the run is compared with nothing,
 # and becomes the baseline even if it fails.
+#
+# With KUBEPROOF_UPLOAD_PRIVATE=true, the artifacts also have the private directory, whose logs and values of arguments
+# can contain secrets.
 .kubeproof:
   cache: &kubeproof-cache
     key: kubeproof-$KUBEPROOF_SHA256$KUBEPROOF_REF
@@ -36,6 +39,7 @@
         mkdir -p "$KUBEPROOF_BASELINE"
         if [ "$KUBEPROOF_NEW_BASELINE" = true ]; then rm -f "$KUBEPROOF_BASELINE/results.json"; fi
       fi
+      if [ "$KUBEPROOF_UPLOAD_PRIVATE" = true ]; then export KUBEPROOF_PRIVATE_DIR="$CI_PROJECT_DIR/runs/private"; fi
       export PATH="$CI_PROJECT_DIR/.kubeproof:$PATH"
       export PYTEST_ADDOPTS="--junitxml=$CI_PROJECT_DIR/runs/pytest.xml $PYTEST_ADDOPTS"
   after_script:

@@ -33,6 +33,8 @@ COMPARE = CHECK + ',api/object/create-answers-201 --baseline "$KUBEPROOF_BASELIN
 # A listed test that passes is a failure.
 BREAK = ("echo '[{id: api/object/create-answers-201, target: t, reason: r, link: l, expires: 9999-12-31}]' > list\n"
          f"{COMPARE} --extra-expected-failures list")
+CANARY = "Canary7q2xw"
+WITH_SECRET = f"kubeproof upgrade -- false {CANARY} || true"
 # The commands of successive jobs, whether they ask for a new baseline, and what they end with.
 NIGHTS = [(COMPARE, False, "  limit  there is no baseline yet\n"), (BREAK, False, "\nFAIL: "),
           (BREAK, False, "\nFAIL: "), (BREAK, True, "\nFAIL: "),
@@ -63,6 +65,11 @@ class Recipe(unittest.TestCase):
         path = os.path.join(self.folder, name)
         os.makedirs(path)
         return path
+
+    def uploads_canary(self) -> bool:
+        self.assertTrue(glob.glob(self.project + "/runs/*/results.json"))
+        return any(CANARY in text_of(path) for path in glob.glob(self.project + "/runs/**", recursive=True)
+                   if os.path.isfile(path))
 
     def serve_program(self) -> str:
         if not shutil.which("curl"):
@@ -171,6 +178,12 @@ class GitHub(Recipe):
         self.assertEqual(self.artifact and self.artifact["name"], "kubeproof-tests-0")
         self.assertTrue(os.path.exists(os.path.join(self.project, "runs/latest/report.html")))
 
+    def test_the_private_directory_is_uploaded_only_if_asked(self) -> None:
+        for inputs in {}, {"upload-private": "true"}:
+            self.assertTrue(self.use(program=PROGRAM, run=WITH_SECRET, **inputs), self.output)
+            self.assertNotIn(CANARY, self.output + self.summary)
+            self.assertEqual(self.uploads_canary(), bool(inputs))
+
     def test_a_failure_fails_the_step_and_is_reported(self) -> None:
         self.assertTrue(self.use(program=PROGRAM, run=CHECK), self.output)
         self.assertFalse(self.use(program=PROGRAM, run=FAIL + "\necho went on"), self.output)
@@ -273,6 +286,11 @@ class GitLab(Recipe):
         self.assertEqual(len(self.reports), 1)
         self.assertEqual([link["label"] for link in self.links], ["kubeproof: PASS"])
         self.assertRegex(self.links[0]["url"], r"/-/jobs/1/artifacts/file/runs/20\w+/report\.html$")
+
+    def test_the_private_directory_is_uploaded_only_if_asked(self) -> None:
+        for wanted in "", "true":
+            self.assertTrue(self.run_job(WITH_SECRET, KUBEPROOF_PROGRAM=PROGRAM, KUBEPROOF_UPLOAD_PRIVATE=wanted))
+            self.assertEqual(self.uploads_canary(), bool(wanted))
 
     def test_a_failure_fails_the_job_and_is_linked(self) -> None:
         self.assertFalse(self.run_job(FAIL, KUBEPROOF_PROGRAM=PROGRAM), self.output)

@@ -11,6 +11,7 @@
 #include "bindings/cli/help/help_page.h"
 #include "bindings/cli/subcommand.h"
 #include "fixtures/options/flags.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {
@@ -105,6 +106,17 @@ TEST(CommandTable, GivesEveryJudgingCommandTheSameFlags) {
     }
     EXPECT_EQ(command.FindFlag("o")->value, "text|json|sarif") << command.name;
     EXPECT_EQ(command.FindFlag("v"), command.FindFlag("verbose")) << command.name;
+  }
+}
+
+TEST(CommandTable, HasNoFlagWhoseValuesOrCommandAReportWouldPublish) {
+  for (const CommandRow& command : CommandTable()) {
+    for (const FlagRow& flag : command.flags) {
+      const bool is_private = (flag.value.contains("=VALUE") && !flag.name.ends_with("-labels")) ||
+                              flag.value == "COMMAND" || flag.value.starts_with("FLAG");
+      if (!command.judges || !is_private) continue;
+      EXPECT_FALSE(ArgumentsWithoutValues({"--" + flag.name, "a=b c"}).back().contains('b')) << flag.name;
+    }
   }
 }
 

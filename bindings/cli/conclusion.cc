@@ -8,6 +8,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/version.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
@@ -48,7 +49,7 @@ reports::RunRecord BeginRun(const std::vector<std::string>& arguments) {
   return {.tool = "kubeproof " + std::string(Version()),
           .started = WallClock(),
           .mutant = ActiveMutant(),
-          .command = "kubeproof " + reports::ShellLine(arguments)};
+          .command = "kubeproof " + reports::ShellLine(PublicArguments(arguments))};
 }
 
 int Conclude(std::string_view command, reports::RunRecord run, const Conclusion& conclusion) {

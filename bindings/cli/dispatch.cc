@@ -18,11 +18,13 @@
 #include "chaos/mutants.h"
 #include "fixtures/options/command_table.h"
 #include "fixtures/options/suggestion.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "fixtures/user/secrets/sources.h"
 #include "fixtures/user/secrets/terminal.h"
 #include "reference/api/codecs/input_size.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
+#include "reports/literal_text.h"
 #include "reports/runs/earlier_run.h"
 
 namespace kp::cli {
@@ -89,17 +91,28 @@ int ReadAndRun(std::string_view name, int argc, char** argv, const CommandRow* j
 
 // `argv` begins with the stable name of a command, whose first word is `name`. A judging command needs its `row`.
 int RunStable(std::string_view name, int argc, char** argv, const CommandRow* row = nullptr) {
-  SetOwnCommand({argv, argv + argc});
-  if (JudgesForeignInput(argc, argv)) {
-    HideCredentialsIn(std::vector<std::string>(argv, argv + argc));
-    // These words are the names of files and namespaces, and numbers such as a seed.
-    for (const std::string_view own : std::span(argv, std::find(argv, argv + argc, std::string_view("--")))) {
-      if (own.find_first_of("=@") == std::string_view::npos) Redaction::OfProcess().KeepReadable(own);
-    }
+  const bool is_filtered = JudgesForeignInput(argc, argv);
+  const CommandRow* judging = row != nullptr && row->judges ? row : nullptr;
+  const std::vector<std::string> given(argv, argv + argc);
+  const Result<std::vector<std::string>> restored =
+      is_filtered || judging != nullptr ? RestoredArguments(given) : given;
+  std::vector<std::string> words = restored.ok() ? *restored : given;
+  std::vector<char*> pointers;
+  if (words != given) {
+    for (std::string& word : words) pointers.push_back(word.data());
+    pointers.push_back(nullptr);
+    argv = pointers.data();
+  }
+  SetOwnCommand(words);
+  if (is_filtered) {
+    HideValuesOfArguments(words);
     FilterStandardStreams();
   }
-  if (row == nullptr || !row->judges) return ReadAndRun(name, argc, argv, nullptr);
-  return RunInOwnDirectory(*row, {argv, argv + argc}, [&] { return ReadAndRun(name, argc, argv, row); });
+  const auto run = [&] {
+    if (!restored.ok()) return Complain(name, reports::Printable(restored.status().message()), kUsage);
+    return ReadAndRun(name, argc, argv, judging);
+  };
+  return judging != nullptr ? RunInOwnDirectory(*judging, words, run) : run();
 }
 
 // `argv` is the call as it was typed.

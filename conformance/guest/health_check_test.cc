@@ -6,6 +6,7 @@
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/guest_run.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -82,11 +83,15 @@ TEST_F(QuickHealthTest, AFullNodeIsAWarningAndNoOutage) {
   EXPECT_THAT(guest_.health().warnings, ElementsAre(IsWarning("node-1 is full")));
 }
 
-TEST_F(QuickHealthTest, ACriticalPodThatCrashesFailsWithItsLog) {
+TEST_F(QuickHealthTest, ACriticalPodThatCrashesFailsWithALinkToItsLog) {
   Create("/api/v1/namespaces/kube-system/pods", R"({"metadata": {"name": "agent"},
     "spec": {"priorityClassName": "system-node-critical", "containers": [
       {"name": "c", "image": "kubeproof/testpod", "args": ["sh", "-c", "echo no such file; exit 1"]}]}})");
-  EXPECT_THAT(Check().outages, ElementsAre(IsOutage("system-pods", "log: no such file")));
+  ASSERT_THAT(Check().outages, ElementsAre(IsOutage("system-pods", "its last exit code is 1")));
+  const std::string& evidence = guest_.health().outages[0].evidence;
+  EXPECT_THAT(evidence, testing::Not(HasSubstr("no such file")));
+  const std::string_view path = Split(std::string_view(evidence).substr(evidence.find("see /") + 4), '\n').front();
+  EXPECT_THAT(cli::ReadFile(std::string(path)).value(), HasSubstr("log: no such file"));
 }
 
 TEST_F(QuickHealthTest, AnotherSystemPodThatCrashesIsAWarning) {

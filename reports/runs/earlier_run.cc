@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "fixtures/user/secrets/redaction.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -103,7 +104,7 @@ bool IsRepeatedBy(const EarlierRun& run, const fs::path& directory) {
   const fs::path below = fs::relative(directory, ignored);
   const bool is_below = !below.empty() && *below.begin() != "..";
   return is_below && std::ranges::none_of(Own().words, is_pipe) &&
-         run.command == Redacted("kubeproof " + reports::ShellLine(Own().words));
+         run.command == Redacted("kubeproof " + reports::ShellLine(PublicArguments(Own().words)));
 }
 
 // The subdirectories with the reports of the earlier run's experiments or Python tests, unless those have failed.
@@ -240,7 +241,7 @@ Status SetAsideEarlierSearch(const std::string& directory, const std::string& se
   const api::Value ledger = ReadJson(fs::path(directory) / "search.json");
   if (Own().kind.empty() || !IsOwnReportFile(directory + "/search.json")) return Status::Ok();
   const bool has_failed = (replaced && replaced->has_failed) || !ledger["findings"].empty();
-  const bool is_another = !ledger.is_null() && Redacted(ledger["options"].AsString()) != Redacted(settings);
+  const bool is_another = !ledger.is_null() && !MayBeSameCommand(ledger["options"].AsString(), settings);
   return (has_failed && !resumes) || is_another ? SetAside(directory, Own().kind, replaced) : Status::Ok();
 }
 

@@ -79,14 +79,6 @@ Status WriteReportFile(const std::string& path, const std::string& text) {
   return kept.ok() ? WriteFile(path, Redacted(text)) : kept;
 }
 
-Status RedactLog(const std::string& path) {
-  if (std::error_code error; !fs::is_regular_file(fs::symlink_status(path, error))) return Status::Ok();
-  const Result<std::string> text = ReadFile(path);
-  if (!text.ok()) return text.status();
-  const std::string redacted = Redacted(*text);
-  return redacted == *text ? Status::Ok() : WriteFile(path, redacted);
-}
-
 Status RemoveReportFile(const std::string& path) {
   Status kept = SetAsideUsersFile(path);
   std::error_code ignored;  // writing the report fails later, with a better message

@@ -23,7 +23,5 @@ Status SetAsideUsersFile(const std::string& path);
 // The text is redacted.
 Status WriteReportFile(const std::string& path, const std::string& text);
 Status RemoveReportFile(const std::string& path);
-// Redacts a file that another program has written, if it is a regular one.
-Status RedactLog(const std::string& path);
 
 }  // namespace kp::cli

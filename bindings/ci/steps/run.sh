@@ -6,6 +6,9 @@ mkdir -p runs
 rm -f runs/pytest.xml
 began=$(mktemp)
 export PYTEST_ADDOPTS="--junitxml=$PWD/runs/pytest.xml ${PYTEST_ADDOPTS:-}"
+# The runner empties RUNNER_TEMP after each job.
+export KUBEPROOF_PRIVATE_DIR=${KUBEPROOF_PRIVATE_DIR:-$RUNNER_TEMP/kubeproof-private}
+[ "$UPLOAD_PRIVATE" != true ] || KUBEPROOF_PRIVATE_DIR=$PWD/runs/private
 bash --noprofile --norc -e -o pipefail -c "$COMMANDS"
 status=$?
 

@@ -22,6 +22,8 @@
 #include "fixtures/user/environment/user_network.h"
 #include "fixtures/user/kubeconfig/user_kubeconfig.h"
 #include "fixtures/user/processes/own_process.h"
+#include "fixtures/user/secrets/private_text.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
@@ -315,14 +317,26 @@ class Trial {
     return record;
   }
 
+  // Returns the file for a replay. It is a private one if the copy in the report lacks any value.
+  static Result<std::string> SaveCopy(const std::string& folder, const std::string& name,
+                                      const api::Value& experiment) {
+    const std::string exact = std::string(kReportComment) + api::ToYaml(experiment);
+    const std::string shown = Redacted(std::string(kReportComment) + api::ToYaml(WithoutSettings(experiment)));
+    if (Status written = WriteReportFile(folder + "/" + name, shown); !written.ok()) return written;
+    if (shown == exact) return folder + "/" + name;
+    Result<std::string> saved = PrivateText(exact).Save(name);
+    if (saved.ok()) return saved;
+    Complain("chaos", "warning: " + name + " lacks private values: " + saved.status().message(), kEnvironment);
+    return folder + "/" + name;
+  }
+
   // Writes what a replay needs, and for a failure in the simulator also the reduced experiment.
   Status KeepInputs(reports::RunRecord& record, const std::string& folder) const {
     reports::TestResult& result = record.results.front();
     if (IsStream(options_.source.name)) {
-      const std::string copy = folder + "/input.yaml";
-      const std::string text = std::string(kReportComment) + api::ToYaml(experiment_.written);
-      if (Status written = WriteReportFile(copy, text); !written.ok()) return written;
-      result.recipe = Again({.name = copy}, record.seed);
+      const Result<std::string> copy = SaveCopy(folder, "input.yaml", experiment_.written);
+      if (!copy.ok()) return copy.status();
+      result.recipe = Again({.name = *copy}, record.seed);
     }
     // A run that has crashed has no steps, and its reduction would crash too.
     if (result.outcome != Outcome::kFail || result.steps.empty() || !Simulated() || options_.disruption)
@@ -365,13 +379,12 @@ class Trial {
     int budget = kMostReductions;
     const auto fewest = chaos::Reduce<chaos::PlannedBreak>(
         experiment_.faults, [&](const auto& faults) { return Fails(faults, seed); }, budget);
-    const std::string file = folder + "/experiment.yaml";
-    const std::string text = std::string(kReportComment) + api::ToYaml(experiment_.With(fewest, seed));
-    if (Status written = WriteReportFile(file, text); !written.ok()) return written;
+    const Result<std::string> file = SaveCopy(folder, "experiment.yaml", experiment_.With(fewest, seed));
+    if (!file.ok()) return file.status();
     std::vector<std::string> names;
     for (const chaos::PlannedBreak& fault : fewest) names.push_back(fault.ToString());
     std::printf("it fails with %s alone; the reduced experiment is %s\n",
-                reports::Printable(Join(names, " and ")).c_str(), reports::ShellWord(file).c_str());
+                reports::Printable(Join(names, " and ")).c_str(), reports::ShellWord(*file).c_str());
     return Status::Ok();
   }
 

@@ -164,6 +164,18 @@ class Generator(unittest.TestCase):
         self.assertEqual(refusal, "GET /missing over TLS: HTTP status 404")
         self.assertIn("certificate", self.send(requests=secure, serverName="other")[0]["error"])
 
+    def test_sends_credentials_only_to_a_verified_server(self):
+        server = self.certificate("web.shop.svc")
+        tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+        tls.load_cert_chain(*server)
+        self.serve(tls)
+        self.assertEqual(self.send(requests=[{"tls": True}])[0]["failed"], 0)
+        self.mount("headers", token="hunter22")
+        self.assertIn("the server's CA in ca.crt", self.send(requests=[{"tls": True}])[0]["error"])
+        self.assertFalse(any(headers["Authorization"] for _, _, headers, _, _ in self.seen))
+        self.mount("tls", **{"ca.crt": server[0].read_text()})
+        self.assertEqual(self.send(requests=[{"tls": True}])[0]["failed"], 0)
+
     def test_chooses_the_first_request_that_works(self):
         self.serve()
         ready = {"path": "/ready", "isHealthCheck": True}

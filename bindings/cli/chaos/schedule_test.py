@@ -90,7 +90,7 @@ class Schedules(ChaosCase):
         token = self.admin.call("/api/v1/namespaces/chaos-own/serviceaccounts/chaos-own/token", {"spec": {}})
         config = yaml.safe_load(self.admin.text)
         config["users"][0]["user"] = {"token": token["status"]["token"]}
-        experiment = objects[-2]["data"]["experiment.yaml"]
+        experiment = objects[-2]["stringData"]["experiment.yaml"]
         for name, text in ("kubeconfig", json.dumps(config)), ("experiment.yaml", experiment):
             with open(f"{self.folder}/{name}", "w", encoding="utf-8") as file:
                 file.write(text)

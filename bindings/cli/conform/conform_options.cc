@@ -12,6 +12,7 @@
 #include "conformance/guest/pod_patch.h"
 #include "fixtures/options/flags.h"
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"
@@ -355,11 +356,10 @@ Status CheckTogether(const ConformOptions& options) {
 Result<ConformOptions> ParseConformOptions(int argc, char** argv) {
   ConformOptions options;
   Texts texts;
-  options.command = "kubeproof";
+  options.command = "kubeproof " + reports::ShellLine(PublicArguments({argv, argv + argc}));
   bool members_given = false;
   for (int i = 0; i < argc; ++i) {
     const std::string_view argument = argv[i];
-    options.command += " " + reports::ShellWord(argument);
     members_given |= argument.starts_with("--members");
   }
   Flags flags("conform");

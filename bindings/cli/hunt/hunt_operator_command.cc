@@ -17,6 +17,7 @@
 #include "chaos/hunt/operators/process/socket_redirect.h"
 #include "chaos/hunt/operators/search/earlier_ledger.h"
 #include "fixtures/injection/faults/fault_table.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
 #include "reports/runs/report_file.h"
@@ -160,7 +161,7 @@ int ShowOperatorHunt(const HuntFlags& wanted) {
   for (const operators::Sample& sample : wanted.hunt.samples) lines.push_back("use the sample " + sample.name);
   if (!wanted.objects.empty()) lines.push_back("apply " + Join(wanted.objects, ", then "));
   lines.push_back("try " + TrialsOf(wanted) + (wanted.IsReplay() ? "" : ", for up to " + FormatDuration(wanted.time)));
-  return PrintDryRun("run " + Join(release.command, " ") + " in new local clusters, and", lines);
+  return PrintDryRun("run " + Join(CommandWithoutValues(release.command), " ") + " in new local clusters, and", lines);
 }
 
 search::Terms WordsOf(const HuntFlags& wanted) {
@@ -244,8 +245,6 @@ int RunHuntOperatorWith(const HuntOperatorHooks& hooks, int argc, char** argv) {
   run.seed = wanted.hunt.seed;
   const auto hunt = hunted.earlier ? HuntWithUpgrade : wanted.generate ? HuntWithChanges : HuntWithFaults;
   const Status status = hunt(wanted, *campaign);
-  if (Status redacted = RedactLog(hunted.log); !redacted.ok())
-    Complain("hunt", "warning: " + redacted.message(), kEnvironment);
   hooks.on_end(*campaign, status);
   if (!wanted.IsReplay()) SaveFindings(campaign->ledger(), campaign->directory());
   if (wanted.hunt.shards > 1) {

@@ -6,6 +6,7 @@
 #include "fixtures/injection/faults/fault_table.h"
 #include "fixtures/user/environment/user_network.h"
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/secrets/redaction.h"
 #include "reference/base/strings.h"
 #include "reports/runs/own_directory.h"
 
@@ -119,6 +120,7 @@ Status ParseSurroundings(HuntOperatorFlags& wanted) {
   for (const std::string& name : hunted.passed_variables) {
     if (name.contains('=')) return Wrong("--pass-env takes the names of variables, without their values");
     if (Variable(name.c_str()).empty()) return Wrong("--pass-env: the variable " + name + " is not set");
+    Redaction::OfProcess().Hide(Variable(name.c_str()));
   }
   return Status::Ok();
 }

@@ -7,6 +7,7 @@
 #include "bindings/cli/judging_flags.h"
 #include "fixtures/install/manifests.h"
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/mutant.h"
@@ -222,18 +223,21 @@ std::string SettingsOf(const HuntOperatorFlags& wanted) {
     accepted.push_back(entry.words.empty() ? Join({entry.rule, entry.object, entry.field, entry.check}, " ")
                                            : entry.words);
   }
+  std::vector<std::string> command = {"--"};
+  command.append_range(hunt.hunted.release.command);
   // A chart may render random values, so only its name is a setting.
   const std::string install = hunt.hunted.release.shipped ? hunt.hunted.release.shipped->source : "";
   return "hunt operator --nodes " + std::to_string(wanted.nodes) + (wanted.generate ? " --generate" : "") +
          (wanted.IsSurvey() ? " --plan none" : "") + flag("only", wanted.only) + flag("fields", wanted.changes.fields) +
          flag("skip-fields", wanted.changes.skipped_fields) + flag("install", {install}) +
          flag("values", wanted.install.values) + flag("scenario", {hunt.scenario}) +
-         flag("upgrade-from", {wanted.upgrade_from}) + flag("shard", {wanted.shard}) +
-         flag("old-install", wanted.old_install) + flag("deployment", {wanted.install.workload}) +
-         flag("ready", {wanted.ready}) + flag("stand-in", wanted.stand_ins) + flag("pod-rules", {wanted.pod_rules}) +
+         flag("upgrade-from", {PublicArguments({"--upgrade-from", wanted.upgrade_from}).back()}) +
+         flag("shard", {wanted.shard}) + flag("old-install", wanted.old_install) +
+         flag("deployment", {wanted.install.workload}) + flag("ready", {wanted.ready}) +
+         flag("stand-in", wanted.stand_ins) + flag("pod-rules", {wanted.pod_rules}) +
          flag("answers", {wanted.answers}) + flag("accept", accepted) +
-         (wanted.stock.given() ? " " + Join(wanted.stock.Words(), " ") : "") + " -- " +
-         reports::ShellLine(hunt.hunted.release.command) + ", with the CRDs and objects " +
+         (wanted.stock.given() ? " " + Join(wanted.stock.Words(), " ") : "") + " " +
+         reports::ShellLine(PublicArguments(command)) + ", with the CRDs and objects " +
          HexEncode(Sha256(objects)).substr(0, 12) + (ActiveMutant().empty() ? "" : " and the mutant " + ActiveMutant());
 }
 

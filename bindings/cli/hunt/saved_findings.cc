@@ -17,6 +17,7 @@
 #include "fixtures/install/manifests.h"
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/processes/job_pool.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/codecs/yaml_files.h"
 #include "reference/base/sha.h"
@@ -165,7 +166,7 @@ int ReplayFindings(const FindingsReplay& replay) {
   if (!findings.ok()) return Complain("replay", findings.status().message(), kUsage);
   if (replay.is_dry_run) {
     for (const SavedFinding& finding : *findings)
-      std::puts(reports::Printable(reports::ShellLine(WordsOf(finding, replay))).c_str());
+      std::puts(reports::Printable(reports::ShellLine(PublicArguments(WordsOf(finding, replay)))).c_str());
     return kNothingToJudge;
   }
   // A replay mostly waits.

@@ -11,8 +11,10 @@
 #include "bindings/cli/hunt/search_command.h"
 #include "chaos/spread/merge.h"
 #include "chaos/spread/merged_operator_hunt.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
+#include "reports/replay_command.h"
 #include "reports/runs/earlier_run.h"
 
 namespace kp::cli {
@@ -66,6 +68,18 @@ Status CommonError(const std::vector<spread::ShardLog>& shards) {
   return first;
 }
 
+// The placeholders of a pod refer to its own private directory, which is gone.
+spread::Delivery WithOwnReplays(spread::Delivery delivery, const HuntOperatorFlags& hunt) {
+  Result<search::Ledger> ledger = search::ParseLedger(delivery.files[spread::kLedgerFile]);
+  if (!ledger.ok()) return delivery;  // the merge reports it
+  for (search::Counterexample& found : ledger->findings) {
+    if (const auto words = reports::ReplayWords(found.replay))
+      found.replay = reports::ShellLine(WithOwnPlaceholders(*words, PublicArguments(hunt.arguments)));
+  }
+  delivery.files[spread::kLedgerFile] = search::ToJson(*ledger);
+  return delivery;
+}
+
 }  // namespace
 
 Result<HuntOperatorFlags> ReadSpreadOperatorHunt(const SpreadFlags& wanted) {
@@ -94,7 +108,7 @@ int ReportSpreadOperatorHunt(const HuntOperatorFlags& hunt, const SpreadFlags& w
     std::map<std::string, std::string> files = delivery.files;
     for (const char* name : {spread::kLedgerFile, spread::kShardSummaryFile, "results.json"}) files.erase(name);
     if (written.ok()) written = directory->SaveAll(spread::DirectoryOfShard(delivery), files);
-    return merged.Add(delivery);
+    return merged.Add(WithOwnReplays(delivery, hunt));
   });
   search::Campaign campaign = merged.Finish();
   search::Ledger ledger = campaign.ledger();

@@ -13,6 +13,7 @@
 #include "chaos/experiments/install/installation.h"
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "fixtures/user/processes/program_output.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/architecture.h"
 #include "reference/containers/kernel/interruption.h"
 #include "reports/literal_text.h"
@@ -147,7 +148,7 @@ int SpreadOperatorHunt(SpreadFlags wanted) {
 int RunSpread(std::string_view command, int argc, char** argv) {
   Result<SpreadFlags> wanted = ParseSpreadFlags(command, argc, argv);
   if (!wanted.ok()) return Complain(command, wanted.status().message(), kUsage);
-  wanted->typed = "kubeproof " + reports::ShellLine({argv, argv + argc});
+  wanted->typed = "kubeproof " + reports::ShellLine(PublicArguments({argv, argv + argc}));
   containers::DeferInterruptions();
   return command == kSpreadOperator ? SpreadOperatorHunt(*wanted) : SpreadSeeds(command, *wanted);
 }

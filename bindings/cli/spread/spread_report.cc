@@ -9,6 +9,7 @@
 #include "chaos/hunt/search/search_claim.h"
 #include "chaos/spread/merge.h"
 #include "conformance/engine/failure_list.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
 #include "reports/replay_command.h"
@@ -23,7 +24,7 @@ void PrintGaps(const SpreadFlags& wanted, const std::vector<spread::Gap>& gaps) 
   for (const spread::Gap& gap : gaps) {
     std::printf("no verdict on %s: %s\n  again: kubeproof %s\n", gap.seeds.ToString().c_str(),
                 reports::Printable(gap.reason).c_str(),
-                reports::ShellLine(WithSeeds(wanted.command, gap.seeds)).c_str());
+                reports::ShellLine(PublicArguments(WithSeeds(wanted.command, gap.seeds))).c_str());
   }
 }
 

@@ -13,6 +13,7 @@
 #include "fixtures/injection/disks/guarded_folder.h"
 #include "fixtures/injection/faults/fault_port.h"
 #include "fixtures/install/manifests.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {
@@ -100,7 +101,7 @@ int ShowWatch(const Experiment& experiment, const UpgradeFlags& flags) {
   std::vector<std::string> checks = {"the version skew policy"};
   for (const chaos::Probe& probe : experiment.steady_state) checks.push_back(probe.name);
   for (const std::string& path : flags.manifests) checks.push_back("the objects in " + path + " stay valid");
-  if (!flags.upgrade.test.words.empty()) checks.push_back(Join(flags.upgrade.test.words, " "));
+  if (!flags.upgrade.test.words.empty()) checks.push_back(Join(CommandWithoutValues(flags.upgrade.test.words), " "));
   return PrintDryRun("watch your cluster's upgrade for at most " + FormatDuration(flags.timeout) + ", and check",
                      checks);
 }

@@ -86,7 +86,7 @@ def hide_secrets(objects: Any, arguments: list[str]) -> None:
 
 def redacted(text: str) -> str:
     """Returns the text without those values. It may have surrogates in place of bytes that are not UTF-8."""
-    valid = text.encode("utf-8", "backslashreplace").decode("utf-8")
+    valid = _valid(text)
     result: str = current.get().ask("redacted", valid)
     return text if result == valid else result
 
@@ -99,6 +99,20 @@ def take_directory(directory: str, json: str) -> None:
 def leave_directory(reason: str) -> None:
     """Unlocks it. A report without a verdict that is still there gets the reason, or is removed if there is none."""
     current.get().ask("leave_directory", reason)
+
+
+def without_values(command: list[str]) -> list[str]:
+    """Returns a command with REDACTED for each argument that is not the name of a flag, a variable or a file."""
+    return current.get().ask("without_values", [_valid(word) for word in command])
+
+
+def keep_private(name: str, text: str) -> str:
+    """Saves the text in the private directory, and returns "see PATH"."""
+    return current.get().ask("keep_private", name, _valid(text))
+
+
+def _valid(text: str) -> str:
+    return text.encode("utf-8", "backslashreplace").decode("utf-8")
 
 
 def write_run(folder: str, json: str) -> str:

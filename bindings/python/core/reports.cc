@@ -4,7 +4,10 @@
 #include "bindings/python/core/history.h"
 #include "bindings/python/core/method.h"
 #include "conformance/note.h"
+#include "fixtures/user/secrets/command_line.h"
+#include "fixtures/user/secrets/private_text.h"
 #include "fixtures/user/secrets/sources.h"
+#include "reference/base/strings.h"
 #include "reports/render.h"
 #include "reports/runs/earlier_run.h"
 #include "reports/runs/own_directory.h"
@@ -23,13 +26,28 @@ api::Value CatalogueNote(Session&, const std::string& id) {
   return reports::RenderJson(run);
 }
 
+std::vector<std::string> WordsOf(const api::Value& list) {
+  std::vector<std::string> words;
+  for (const api::Value& word : list.items()) words.push_back(word.str());
+  return words;
+}
+
 api::Value HideSecrets(Session&, const api::Value& objects, const api::Value& arguments) {
   cli::HideSecretsIn(objects);
-  cli::HideCredentialsIn(arguments);
+  cli::HideMarkedCredentialsIn(Join(WordsOf(arguments), " "));
   return nullptr;
 }
 
-api::Value RedactedText(Session&, const std::string& text) { return cli::Redacted(text); }
+api::Value RedactedText(Session&, const std::string& text) { return cli::RedactedExcerpt(text); }
+
+api::Value WithoutValues(Session&, const api::Value& command) {
+  const std::vector<std::string> words = cli::CommandWithoutValues(WordsOf(command));
+  return api::Value::Array({words.begin(), words.end()});
+}
+
+api::Value KeepPrivate(Session&, const std::string& name, const std::string& text) {
+  return cli::PrivateText(text).Reference(name);
+}
 
 // For a session of pytest. `json` has the tool and the start time.
 api::Value TakeDirectory(Session&, const std::string& wanted, const std::string& json) {
@@ -78,6 +96,8 @@ api::Value WriteHistory(Session&, const std::string& folder, const api::Value& a
 void AddReports(Methods& methods) {
   methods["catalogue_note"] = MethodOf(CatalogueNote);
   methods["hide_secrets"] = MethodOf(HideSecrets);
+  methods["keep_private"] = MethodOf(KeepPrivate);
+  methods["without_values"] = MethodOf(WithoutValues);
   methods["redacted"] = MethodOf(RedactedText);
   methods["take_directory"] = MethodOf(TakeDirectory);
   methods["leave_directory"] = MethodOf(LeaveDirectory);

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import itertools
+import re
 import shlex
 import shutil
 import subprocess
@@ -15,6 +17,15 @@ from .errors import Error, TimedOut
 from .evidence import Tally
 
 _MOST_OUTPUT = 4000  # characters in a message
+_NAME = re.compile(r"[a-z0-9][a-z0-9./-]*")
+
+
+def describe_command(command: Sequence[str]) -> str:
+    """Returns the command for a message, without its values. The first words of kubectl and Helm are names."""
+    words = [str(word) for word in command]
+    names = words[1:] if words[0] in ("kubectl", "helm") else []
+    count = 1 + len(list(itertools.takewhile(_NAME.fullmatch, names)))
+    return _kubeproof.redacted(shlex.join(words[:count - 1] + _kubeproof.without_values(words[count - 1:])))
 
 
 class Completed(subprocess.CompletedProcess[str]):
@@ -37,7 +48,7 @@ class CommandFailed(Error):
         output = (result.stderr.strip() or result.stdout.strip())[-_MOST_OUTPUT:]
         output = output.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
         _kubeproof.hide_secrets(None, [str(word) for word in result.args])
-        super().__init__(_kubeproof.redacted(f"`{shlex.join(result.args)}` exited with code {result.returncode}"
+        super().__init__(_kubeproof.redacted(f"`{describe_command(result.args)}` exited with code {result.returncode}"
                                              f"{where and ' in ' + where}{output and ': ' + output}"))
         self.returncode = result.returncode
         self.stdout = result.stdout
@@ -87,7 +98,7 @@ def _prepare(command: Sequence[str]) -> None:
 
 
 def _timed_out(command: Sequence[str], within: float) -> TimedOut:
-    return TimedOut(_kubeproof.redacted(f"`{shlex.join(command)}` did not exit within {within:g} s"))
+    return TimedOut(f"`{describe_command(command)}` did not exit within {within:g} s")
 
 
 def _result(command: Sequence[str], code: int, stdout: bytes, stderr: bytes) -> subprocess.CompletedProcess[str]:

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import os
-import shlex
 import subprocess
 from typing import Optional, Union
 
 from _kubeproof.streams import exec_in_pod
 
 from .access import preparing
-from .commands import CommandFailed, Completed
+from .commands import CommandFailed, Completed, describe_command
 from .errors import ApiError, NotFound, TimedOut
 from .evidence import Tally
 from .objects import Object
@@ -134,7 +133,7 @@ class Containers(Waits):
         pending = exec_in_pod(self._cluster._held, pod.namespace, pod.name, container or _default_container(pod), words,
                               stdin)
         if not self._cluster._wait(pending, within):
-            raise TimedOut(f"`{shlex.join(words)}` in pod/{pod.name} did not exit within {within:g} s")
+            raise TimedOut(f"`{describe_command(words)}` in pod/{pod.name} did not exit within {within:g} s")
         answer = pending.take()
         if "refusal" in answer:
             raise ApiError.of(answer["refusal"].get("code") or 500, answer["refusal"])

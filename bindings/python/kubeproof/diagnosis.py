@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from typing import Any, Iterator, Optional
 
+import _kubeproof
+
 from .api import Api
 from .errors import ApiError, Error
 from .objects import Object
@@ -30,13 +32,18 @@ def diagnose(cluster: Api, namespace: Optional[str] = None) -> str:
     try:
         pods = sorted(list_briefly(cluster, "pods", namespace), key=_is_healthy)
         lines += _table(cluster, pods)
-        lines += _logs(cluster, pods)
+        details = list(_logs(cluster, pods))
         events = list_briefly(cluster, "events", namespace, fieldSelector="type=Warning")
         started = {pod.at("metadata.uid") for pod in pods if pod.at("status.podIP")}
-        lines += _warnings(cluster, [event for event in events if not _is_outdated(event, started)])
+        details += _warnings(cluster, [event for event in events if not _is_outdated(event, started)])
+        if details and cluster.backend == "remote" and namespace not in (None, cluster.namespace):
+            # These pods are not the test's own.
+            details = ["Their logs and Events: " + _kubeproof.keep_private("pods.log", "\n".join(details) + "\n")]
+        lines += details
     except Error as error:
         lines.append(f"The pods and Events could not be read: {error}")
-    return "\n".join(map(_printable, lines))
+    # The rest of a secret could not be recognized after a line was cut.
+    return "\n".join(_printable(_kubeproof.redacted(line)) for line in lines)
 
 
 def list_briefly(cluster: Api, plural: str, namespace: Optional[str] = None, **query: str) -> list[Object]:

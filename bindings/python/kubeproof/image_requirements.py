@@ -15,6 +15,8 @@ import tarfile
 from pathlib import Path
 from typing import Iterator, Sequence, Union
 
+import _kubeproof
+
 from .commands import run_command
 from .errors import BuildFailed
 from .image_archive import digest_of
@@ -89,12 +91,9 @@ def install(layer: Layer, requirements: Requirements, below: Sequence[Path], sea
         ran = run_command(["env", "-C", str(directory), str(wrapper), *arguments], environment=environment,
                           check=False, within=3600)
         if ran.returncode != 0:
-            raise BuildFailed(f"{problem}: {_redacted(ran.stderr.strip() or ran.stdout.strip())[-_MOST_OUTPUT:]}")
+            output = _kubeproof.redacted(ran.stderr.strip() or ran.stdout.strip())
+            raise BuildFailed(f"{problem}: {output[-_MOST_OUTPUT:]}")
     _add_changes(layer, root, before, wrapper, python)
-
-
-def _redacted(output: str) -> str:
-    return re.sub(r"(?<=://)[^/@\s]+@", "", output)  # the address of an index may have a password
 
 
 def _unpack(layer: Path, root: Path) -> None:

@@ -138,7 +138,7 @@ class Program:
             self._cluster.sleep(0.05)
 
     def _last_lines(self) -> str:
-        return "".join(f"\n  | {line}" for line in self.logs().splitlines()[-15:])
+        return "".join(f"\n  | {line}" for line in _kubeproof.redacted(self.logs()).splitlines()[-15:])
 
     def _launch(self) -> None:
         self._earlier_requests = self._proxy.core.activity()[0]

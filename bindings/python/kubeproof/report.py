@@ -38,9 +38,21 @@ def record_of_run(about: dict[str, Any], claim: Claim, explanation: str, seconds
     return {"schema_version": 1, "tool": f"kubeproof {_kubeproof.version}, Python", "started": about["started"],
             "duration_ms": seconds * 1000, "seed": about["seed"], "server": about["server"],
             "backends": [about["backend"]], "mutant": _kubeproof.mutant(), "aborted": "",
-            "command": shlex.join(["kubeproof", "python", *(sys.argv or [""])]), "claim": claim.record(),
+            "command": shlex.join(["kubeproof", "python", *_kubeproof.without_values(sys.argv or [""])]),
+            "claim": claim.record(),
             "findings": [record_of(each._replace(check=name, result=name)) for each in claim.findings],
             "behaviours": [note(behaviour)], "results": [result]}
+
+
+def _without_values(command: str) -> str:
+    """A project can add options to pytest, so only the values of these known ones are published."""
+    words = shlex.split(command)
+    shown = words[:3] + _kubeproof.without_values(words[3:]) if words else []
+    known = ("--kubeproof-", "-k", "-m", "-n", "-p", "--tb")
+    for index, (before, word) in enumerate(zip(["", *words], words)):
+        if word.startswith(known) or (before.startswith(known) and "=" not in before + word):
+            shown[index] = word
+    return shlex.join(shown)
 
 
 class Report:
@@ -77,7 +89,7 @@ class Report:
             "schema_version": 1, "tool": f"kubeproof {_kubeproof.version}, pytest", "started": moment + "Z",
             "duration_ms": (time.time() - self._started) * 1000, "seed": "0", "server": "; ".join(sorted(self.servers)),
             "backends": sorted({result["backend"] for result in results}), "mutant": _kubeproof.mutant(),
-            "command": self._command, "aborted": aborted, "findings": self.findings,
+            "command": _without_values(self._command), "aborted": aborted, "findings": self.findings,
             # The claim has a doubt for each test without a verdict.
             "claim": {**claim.record(), "allows_inconclusive": True},
             "behaviours": [self._notes[id] for id in sorted(self._notes)],

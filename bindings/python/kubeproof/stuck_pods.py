@@ -11,6 +11,8 @@ import re
 from dataclasses import dataclass
 from typing import Any, Iterator, Optional
 
+import _kubeproof
+
 from .api import Api
 from .diagnosis import container_statuses, list_briefly, log_tail
 from .errors import ApiError, Unreachable
@@ -138,7 +140,7 @@ class StuckPods:
             if has_not_started or seen.exit_code in _NOT_EXECUTED:
                 return f"{loop}, because its command cannot run. {ended.get('message', '')}".rstrip()
             if errors := [found[0] for found in _BROKEN.finditer(seen.log or "")]:
-                return f"{loop}, after {errors[-1].strip():.300}"
+                return f"{loop}, after {_kubeproof.redacted(errors[-1].strip()):.300}"
         quiet = _quiet_needed(_spec_of(pod, status).get("image"), everything)
         if quiet == _QUIET_WITHOUT_PROBES and not seen.log:  # neither side gives any evidence
             return ""

@@ -32,8 +32,9 @@ def describe_unmodeled(item: Object) -> set[str]:
         words = [str(word) for field in ("command", "args") for word in container.get(field) or ()]
         programs = [posixpath.basename(word) for word in words[:2]] + ["", ""]
         if "kubeproof/testpod" not in image or programs[programs[0] == "testpod"] not in _MODELED:
-            _kubeproof.hide_secrets(None, words)
-            command = _kubeproof.redacted(" ".join(shlex.join(words).split()))
+            is_own = "kubeproof/testpod" in image
+            shown = words if is_own else _kubeproof.without_values(words)
+            command = _kubeproof.redacted(" ".join(shlex.join(shown).split()))
             described.add(f"container {container.get('name')}, image {image}"
                           + (command and f", command {command:.80}{'...' if len(command) > 80 else ''}"))
     return described

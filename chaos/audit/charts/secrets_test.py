@@ -8,17 +8,20 @@ import base64
 import json
 import os
 import random
+import re
 import shlex
 import string
 import subprocess
 import sys
+from pathlib import Path
+from unittest import mock
 from urllib.parse import quote
 from xml.etree import ElementTree
 
 import yaml
 
 sys.dont_write_bytecode = True
-from audited import COMMAND, AuditTest, main, service, thing, workload  # noqa: E402
+from audited import COMMAND, AuditTest, main, service, text_of, thing, workload  # noqa: E402
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.peers import Missing, kustomize_and_helm  # noqa: E402
 from harness.script import not_run  # noqa: E402
@@ -27,7 +30,8 @@ from harness.waiting import wait_until  # noqa: E402
 SEEDS = [1, 2]
 FORMS = (lambda text: ["--db-password", text], lambda text: [f"--api-token={text}"],
          lambda text: [f"postgres://shop:{quote(text, safe='')}@db/shop"], lambda text: ["mysql", f"-p{text}"],
-         lambda text: ["sh", "-c", f"redis-cli -a {shlex.quote(text)} ping"])
+         lambda text: ["sh", "-c", f"redis-cli -a {shlex.quote(text)} ping"], lambda text: [text],
+         lambda text: [f"LICENSE={text}"])
 PIECE = 6  # A leak of so many consecutive letters counts.
 
 
@@ -54,6 +58,21 @@ class Password:
 
 
 class Planted(AuditTest):
+    def setUp(self):
+        super().setUp()
+        self.private = self.root / ".private"
+        self.enterContext(mock.patch.dict(os.environ, KUBEPROOF_PRIVATE_DIR=str(self.private)))
+
+    def run_plainly(self, *arguments):
+        done = subprocess.run([COMMAND[0], *arguments], cwd=self.root, text=True, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, check=False, timeout=900)
+        return done.returncode, done.stdout
+
+    def linked_text(self, output):
+        """Returns the text of the private files that the output names."""
+        paths = re.findall(re.escape(str(self.private)) + r"/[\w.-]+\w", output)
+        return "".join(Path(path).read_text() for path in paths)
+
     def outputs_of(self, code, *arguments, text=""):
         """Runs a command, and returns the text of the terminal and of each file that it has written."""
         out = self.root / f".out-{len(list(self.root.iterdir()))}"
@@ -77,7 +96,7 @@ class Planted(AuditTest):
                 outputs = run(password.text)
                 self.assertEqual([name for name, text in outputs.items() if password.leaks_in(text)], [],
                                  f"{password.text!r}\n{outputs['stdout']}{outputs['stderr']}")
-                self.assertIn(is_quoted, (None, any("REDACTED" in text for text in outputs.values())),
+                self.assertIn(is_quoted, (None, any(re.search("REDACTED|PRIVATE-", text) for text in outputs.values())),
                               outputs["stdout"])
 
     def chart(self, template, values="{}"):
@@ -136,9 +155,11 @@ class Charts(Planted):
 
     def test_a_password_of_a_chart_that_cannot_be_rendered(self):
         def run(text):
-            chart = self.chart('{{ fail (print "too weak: " .Values.auth.rootPassword) }}')
-            values = self.write("mine.yaml", {"auth": {"rootPassword": text}})
-            return self.outputs_of(2, "chaos", "audit", chart, "--values", values)
+            chart = self.chart('{{ fail (print "too weak: " .Values.license) }}')
+            values = self.write("mine.yaml", {"license": text})
+            outputs = self.outputs_of(2, "chaos", "audit", chart, "--values", values)
+            self.assertIn(text, self.linked_text(outputs["stderr"]))
+            return outputs
         self.check(run)
 
     def test_a_password_that_yaml_takes_for_an_alias(self):
@@ -158,11 +179,23 @@ stringData: {a: "{{ .Values.a | sha1sum }}"}
         self.assertIn('"REDACTED!"', outputs["stdout"])
         self.assertNotIn("86f7e437faa5a7fce15d1ddcb9eaeaea377667b8", "".join(outputs.values()))
 
-    def test_a_short_password_on_the_command_line(self):
-        outputs = self.outputs_of(0, "chaos", "audit", self.chart(self.SECRET, "a: a"), "--checks=ready",
-                                  "--set", "replicas=3,db.password=x7,existingSecretKey=login")
-        self.assertIn("replicas=3,db.password=REDACTED,existingSecretKey=login",
-                      json.loads(outputs["results.json"])["command"])
+    def test_settings_of_any_name_and_length_are_private_and_are_replayed(self):
+        names = "JWT_SECRET SECRET_KEY_BASE ENCRYPTION_KEY SENTRY_DSN DB_PASSWORD LICENSE_KEY AWS_CREDENTIALS".split()
+        settings = [f"--set=env.{name}=Canary{name[:3]}aaaaa" for name in names] + ["--set", "pin=Cnry,port=https"]
+        chart = self.chart(text_of([workload(), service(target="PORT")]).replace("PORT", "{{ .Values.port }}"),
+                           "port: http")
+        for form in "text", "json", "sarif":
+            outputs = self.outputs_of(1, "audit", chart, "--checks=ready", "--explore=0s", "-o", form, *settings)
+            self.assertEqual([name for name, text in outputs.items() if re.search("Canary|Cnry", text)], [])
+        self.assertRegex(json.loads(outputs["results.json"])["command"], r" pin=PRIVATE-\w+,port=PRIVATE-\w+")
+        self.write("run/results.json", outputs["results.json"])
+        self.assertEqual(self.run_plainly("report", "replay", "run")[0], 1)
+        self.write("old/results.json", re.sub(r"PRIVATE-\w+", "https", outputs["results.json"]))
+        self.private.rename(self.root / ".elsewhere")
+        code, output = self.run_plainly("report", "replay", "run")
+        self.assertEqual(code, 2, output)
+        self.assertIn(f"is not in the private directory {self.private}", output)
+        self.assertEqual(self.run_plainly("report", "replay", "old")[0], 1)
 
 
 class Experiments(Planted):
@@ -175,9 +208,23 @@ class Experiments(Planted):
                 "faults": [{"fault": "delete-pods", "objects": {"selector": "app=web"}}]})
             outputs = self.outputs_of(1, "chaos", "run", "/dev/stdin", text=yaml.safe_dump(experiment))
             self.assertIn("input.yaml", outputs)
+            self.assertIn(encoded(text), self.linked_text(json.loads(outputs["results.json"])["results"][0]["recipe"]))
             self.outputs_of(1, "chaos", "run", self.write("again.yaml", outputs["experiment.yaml"]))
             return outputs
         self.check(run)
+
+    def test_the_arguments_and_the_output_of_programs(self):
+        def run(text):
+            experiment = thing("chaos.kubeproof/v1", "Experiment", "own", spec={
+                "programs": [{"name": "a", "command": ["sh", "-c", "cat password; touch done", text]}],
+                "steadyState": [{"name": "b", "command": ["sh", "-c", "test -e done", text]}],
+                "faults": [{"fault": "throttle", "for": "1s"}]})
+            self.write("password", text[::-1])
+            outputs = self.outputs_of(None, "chaos", "run", self.write("own.yaml", experiment), "--backend=process")
+            self.assertIn(text[::-1], self.linked_text(outputs["stdout"]))
+            self.assertNotIn(text[::-1], "".join(outputs.values()))
+            return outputs
+        self.check(run, is_quoted=None)
 
     def test_the_patch_of_a_secret(self):
         def run(text):
@@ -224,6 +271,24 @@ class OnACluster(Planted):
             self.check(lambda text, form=form: self.outputs_of(
                 0, "chaos", "audit", "deploy/web", "--kubeconfig", self.cluster.kubeconfig, "--image=a", "--plan",
                 "--", "env", *form(text)), is_quoted=False)
+
+    def test_the_log_and_the_events_of_pods_that_nobody_has_named(self):
+        admin, password = Admin(self.cluster.kubeconfig), Password(self.id(), punctuation="-")
+        container = {"name": "a", "image": "kubeproof/testpod", "args": ["sh", "-c", f"echo {password.text}; exit 1"],
+                     "terminationMessagePolicy": "FallbackToLogsOnError"}
+        pod = "/api/v1/namespaces/kube-system/pods/agent"
+        admin.call(os.path.dirname(pod), thing("v1", "Pod", "agent", spec={"containers": [container]}))
+        self.addCleanup(admin.call, pod, method="DELETE")
+        admin.call("/api/v1/namespaces/default/events", thing(
+            "v1", "Event", "a", involvedObject={"kind": "Node", "name": "node-1"}, type="Warning", reason="Login",
+            message=f"refused {password.text}", lastTimestamp=admin.call(pod)["metadata"]["creationTimestamp"]))
+        self.assertTrue(wait_until(lambda: "terminated" in json.dumps(admin.call(pod)["status"]), 60))
+        outputs = self.outputs_of(0, "conform", "--kubeconfig", self.cluster.kubeconfig, "--quick",
+                                  "--only=validation/leases/fields")
+        self.assertEqual([name for name, text in outputs.items() if password.leaks_in(text)], [])
+        self.assertIn("kube-system/agent is not ready", outputs["stdout"])
+        for start in "log: ", "refused ":
+            self.assertIn(start + password.text, self.linked_text(outputs["results.json"]))
 
     def kubeconfig_with(self, token):
         config = yaml.safe_load(Admin(self.cluster.kubeconfig).text)

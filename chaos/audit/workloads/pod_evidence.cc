@@ -8,6 +8,7 @@
 
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "fixtures/backends/awaited_call.h"
+#include "fixtures/user/secrets/private_text.h"
 #include "fixtures/user/secrets/sources.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -83,10 +84,8 @@ void AddLog(fixtures::Cluster& cluster, const Value& pod, const Value& status, D
   const std::string log = FetchLog(
       cluster, pod,
       "container=" + name + "&sinceSeconds=" + std::to_string(age / 1s + 2) + (is_previous ? "&previous=true" : ""));
-  for (const std::string& line : LastDistinctLines(log, kMostLogLines)) {
-    cli::HideCredentialsInLines(line);
-    lines.push_back((is_previous ? "  previous log of " : "  log of ") + name + ": " + reports::Printable(line));
-  }
+  for (const std::string& line : LastDistinctLines(log, kMostLogLines))
+    lines.push_back((is_previous ? "  previous log of " : "  log of ") + name + ": " + line);
 }
 
 }  // namespace
@@ -119,6 +118,13 @@ std::vector<std::string> EvidenceOfPod(fixtures::Cluster& cluster, const Value& 
   std::vector<std::string> lines = {state};
   AddEvents(pod, events, lines);
   for (const Value& status : StatusesOf(pod)) AddLog(cluster, pod, status, age, lines);
+  cli::Redaction settings;
+  cli::HideSettingsIn(pod["spec"], settings);
+  const std::string whole = Join(lines, "\n");
+  for (std::string& line : lines) line = cli::RedactedExcerpt(line, settings);
+  if (Join(lines, "\n") != whole)
+    lines.push_back("  without redaction: " + cli::PrivateText(whole).Reference("pod.log"));
+  for (std::string& line : lines) line = reports::Printable(line);
   return lines;
 }
 

@@ -71,7 +71,6 @@ Status CheckInputsOf(const Value& pod, fixtures::Cluster& cluster) {
         return {Code::kNotFound, lacks + " to have the key " + key};
     }
   }
-  cli::HideCredentialsIn(pod["spec"]);
   return Status::Ok();
 }
 

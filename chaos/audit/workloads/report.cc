@@ -11,6 +11,7 @@
 #include "chaos/audit/workloads/trial_pod.h"
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/faults/rounded_text.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/page.h"
@@ -180,8 +181,9 @@ Value PlanValue(const AuditPlan& plan) {
   for (const PlannedCheck& check : plan.checks) {
     const Value named =
         Obj({{"name", NameOf(check.check)}, {"notes", Value::Array({check.notes.begin(), check.notes.end()})}});
-    checks = checks.Append(check.skipped.empty() ? named.With("experiment", check.experiment.written)
-                                                 : named.With("outcome", "skipped").With("message", check.skipped));
+    checks =
+        checks.Append(check.skipped.empty() ? named.With("experiment", cli::WithoutSettings(check.experiment.written))
+                                            : named.With("outcome", "skipped").With("message", check.skipped));
   }
   return Obj({{"schemaVersion", 1},
               {"workload", plan.subject.target.ToString()},

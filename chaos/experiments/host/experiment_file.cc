@@ -16,12 +16,12 @@ using chaos::interop::GivenTargets;
 
 namespace {
 
-// Other settings of the experiment's own objects stay, because a replay needs them.
+// The settings of the experiment's own objects stay readable, because they are mostly names that findings mention.
 void HideSecretsOf(std::string_view text) {
   const auto documents = api::ParseYamlDocuments(text);
   for (const api::Value& document : documents.ok() ? *documents : std::vector<api::Value>()) {
     HideSecretsIn(document);
-    HideCredentialsIn(document["spec"].is_object() ? document["spec"].Without("objects") : api::Value());
+    HideSettingsIn(document["spec"].is_object() ? document["spec"].Without("objects") : api::Value());
   }
 }
 

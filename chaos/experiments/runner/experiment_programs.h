@@ -8,24 +8,28 @@
 
 #include "chaos/experiments/runner/disruption.h"
 #include "fixtures/backends/processes/process_child.h"
+#include "fixtures/user/secrets/private_text.h"
 
 namespace kp::chaos {
 
 class ExperimentPrograms {
  public:
   ExperimentPrograms(const std::vector<Program>& programs, std::string kubeconfig)
-      : programs_(programs), kubeconfig_(std::move(kubeconfig)), children_(programs.size()) {}
+      : programs_(programs), kubeconfig_(std::move(kubeconfig)), children_(programs.size()), logs_(programs.size()) {}
 
-  // Starts those that do not run, and reports the name of each.
+  // Starts those that do not run, and reports the name of each with the place of its output.
   Status Start(const std::function<void(const std::string&)>& on_started) {
     for (size_t i = 0; i < children_.size(); ++i) {
       if (children_[i] && children_[i]->Running()) continue;
       std::vector<std::string> words = {"KUBECONFIG=" + kubeconfig_};
       words.insert(words.end(), programs_[i].command.begin(), programs_[i].command.end());
-      auto child = fixtures::ChildProcess::Start("/usr/bin/env", words, {});
+      const Result<std::string> log = cli::NewPrivateLog();
+      logs_[i] = log.ok() ? *log : "/dev/null";
+      auto child = fixtures::ChildProcess::Start("/usr/bin/env", words, {.output_file = logs_[i]});
       if (!child.ok()) return {child.status().code(), programs_[i].name + ": " + child.status().message()};
       children_[i] = *std::move(child);
-      on_started(programs_[i].name);
+      on_started(programs_[i].name + "; its output is " +
+                 (log.ok() ? "in " + *log : "lost: " + log.status().message()));
     }
     return Status::Ok();
   }
@@ -34,8 +38,8 @@ class ExperimentPrograms {
     std::vector<Breakage> ended;
     for (size_t i = 0; i < children_.size(); ++i) {
       if (children_[i]->Running()) continue;
-      ended.push_back({programs_[i].name, "exited with code " + std::to_string(children_[i]->ExitCode()), now, "",
-                       "program-exits"});
+      ended.push_back({programs_[i].name, "exited with code " + std::to_string(children_[i]->ExitCode()), now,
+                       "its output is in " + logs_[i], "program-exits"});
     }
     return ended;
   }
@@ -46,6 +50,7 @@ class ExperimentPrograms {
   const std::vector<Program>& programs_;
   const std::string kubeconfig_;
   std::vector<std::unique_ptr<fixtures::ChildProcess>> children_;
+  std::vector<std::string> logs_;
 };
 
 }  // namespace kp::chaos

@@ -10,6 +10,7 @@
 #include "chaos/experiments/runner/plan/fault_support.h"
 #include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
+#include "reference/api/codecs/json.h"
 
 namespace kp::chaos {
 namespace {
@@ -74,15 +75,25 @@ TEST(ExperimentRun, PassesWhereTheSteadyStateHolds) {
   EXPECT_EQ(TextOf(RunText(text)), TextOf(result)) << "equal seeds give equal runs";
 }
 
-TEST(ExperimentRun, KeepsThePasswordOfAProbeOutOfItsJournal) {
-  const auto experiment = Experiment::Parse(
-      std::string(kHead) + "  steadyState: [{name: a, http: {url: 'http://jane:hunter22@shop.invalid/cart'}}]\n");
+TEST(ExperimentRun, KeepsValuesOutOfItsJournal) {
+  const auto experiment = Experiment::Parse(std::string(kHead) + R"(
+  - {apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {a: hunter22}}
+  programs: [{name: p, command: [psql, hunter22]}]
+  traffic: [{name: t, service: web, http: {method: POST, path: '/?a=hunter22', body: hunter22, headers: {a: hunter22}}}]
+  steadyState:
+  - {name: a, http: {url: 'http://jane:hunter22@shop.invalid/cart?key=hunter22'}}
+  - {name: b, command: [psql, hunter22]}
+  faults:
+  - {fault: change-object, object: {apiVersion: v1, kind: Secret, name: db}, patch: {data: {a: hunter22}}, for: 1s}
+)");
+  ASSERT_TRUE(experiment.ok()) << experiment.status().message();
   fixtures::SimCluster cluster({.seed = 1});
   ASSERT_TRUE(cluster.AwaitReady());
   ASSERT_TRUE(OpenJournal(cluster, *experiment, "a").ok());
   const auto runs = OpenRuns(cluster, "default", "a");
   ASSERT_TRUE(runs.ok()) << runs.status().message();
-  EXPECT_EQ(runs->at(0).experiment.steady_state.at(0).url, "http://***@shop.invalid/cart");
+  EXPECT_THAT(api::ToJson(runs->at(0).experiment.source), testing::Not(HasSubstr("hunter22")));
+  EXPECT_EQ(runs->at(0).experiment.objects.at(1)["metadata"]["name"].str(), "db");
 }
 
 TEST(ExperimentRun, SaysThatAnEarlyFailurePreventedALaterFault) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "fixtures/backends/awaited_call.h"
+#include "fixtures/user/secrets/sources.h"
 
 namespace kp::chaos {
 
@@ -60,12 +61,16 @@ void ExperimentTimeline::WatchWarnings(fixtures::Cluster& cluster, const std::st
   warnings_ = std::make_unique<client::Informer>(
       cluster.env(), cluster.client(), events,
       client::InformerOptions{.ns = sees_all ? "" : ns, .field_selector = "type=Warning"});
-  warnings_->AddHandler([this, &env = cluster.env()](const api::Value&, const api::Value& event) {
+  const bool is_shared = cluster.backend() == fixtures::Backend::kRemote;
+  warnings_->AddHandler([this, &env = cluster.env(), is_shared, ns](const api::Value&, const api::Value& event) {
     // Those of a list are old.
     if (event.is_null() || !warnings_->watching() || entries_.size() >= kMostEntries) return;
     const api::Value& about = event["involvedObject"];
-    Add(env.Now(), "warnings", event["reason"].str(),
-        about["kind"].str() + " " + about["name"].str() + ": " + event["message"].str());
+    const std::string object = about["kind"].str() + " " + about["name"].str();
+    const std::string text = object + ": " + event["message"].str();
+    const bool is_foreign = is_shared && (ns.empty() || about["namespace"].AsString() != ns);
+    if (is_foreign) foreign_warnings_.AddLine(event["reason"].str() + " " + text);
+    Add(env.Now(), "warnings", event["reason"].str(), is_foreign ? object : cli::RedactedExcerpt(text));
   });
   warnings_->Start();
 }
@@ -73,6 +78,10 @@ void ExperimentTimeline::WatchWarnings(fixtures::Cluster& cluster, const std::st
 std::vector<reports::TimelineEntry> ExperimentTimeline::Take() {
   warnings_.reset();
   std::ranges::stable_sort(entries_, {}, &reports::TimelineEntry::at);
+  if (!foreign_warnings_.empty()) {
+    entries_.push_back({entries_.back().at, "warnings", "messages from other namespaces",
+                        std::exchange(foreign_warnings_, {}).Reference("events.log")});
+  }
   return std::move(entries_);
 }
 

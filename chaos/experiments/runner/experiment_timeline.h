@@ -8,6 +8,7 @@
 
 #include "chaos/experiments/runner/faults/fault_course.h"
 #include "chaos/experiments/runner/probes/steady_state.h"
+#include "fixtures/user/secrets/private_text.h"
 #include "properties/history/operation.h"
 #include "reference/client/informer.h"
 #include "reports/results.h"
@@ -32,7 +33,7 @@ class ExperimentTimeline {
   // A summary of each second. Their clock began at `since`.
   void AddLoad(const std::string& name, const std::vector<history::Event>& events, Time since);
   // From now on, as they come: the first few hundred Events of type Warning. Without the permission for all
-  // namespaces, they are those of `ns`. It may pump.
+  // namespaces, they are those of `ns`. On a user's cluster, the messages of all others are private. It may pump.
   void WatchWarnings(fixtures::Cluster& cluster, const std::string& ns);
   // In order.
   std::vector<reports::TimelineEntry> Take();
@@ -41,6 +42,7 @@ class ExperimentTimeline {
   const Time start_;
   std::vector<reports::TimelineEntry> entries_;
   std::unique_ptr<client::Informer> warnings_;
+  cli::PrivateText foreign_warnings_;
 };
 
 }  // namespace kp::chaos

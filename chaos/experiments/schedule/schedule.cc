@@ -41,6 +41,7 @@ jobTemplate:
 
 constexpr std::string_view kContainer = R"(
 workingDir: /tmp
+env: [{name: KUBEPROOF_PRIVATE_DIR, value: /tmp/private}]
 resources: {requests: {cpu: 50m, memory: 64Mi}}
 securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
 terminationMessagePolicy: FallbackToLogsOnError
@@ -131,7 +132,8 @@ class ScheduleBuilder {
     const Value files =
         Obj({{"experiment.yaml", api::ToYaml(SparingRunner(experiment_.source, ns_))},
              {"kubeconfig", KubeconfigOfPod(options_.context.empty() ? "in-cluster" : options_.context)}});
-    objects.push_back(Named("v1", "ConfigMap", ns_).With("data", files));
+    // An experiment can contain Secrets and passwords.
+    objects.push_back(Named("v1", "Secret", ns_).With("stringData", files));
     objects.push_back(Named("batch/v1", "CronJob", ns_).With("spec", CronJobSpec()));
     return objects;
   }
@@ -168,7 +170,7 @@ class ScheduleBuilder {
             .With("initContainers", Arr({Container("clean", {})}))
             .With("containers", Arr({Container("run", {"--allow-disruptive", "--new-seed", "--output=/tmp/report",
                                                        "/experiment/experiment.yaml"})}))
-            .With("volumes", Arr({Obj({{"name", "experiment"}, {"configMap", Obj({{"name", name_}})}}),
+            .With("volumes", Arr({Obj({{"name", "experiment"}, {"secret", Obj({{"secretName", name_}})}}),
                                   Obj({{"name", "scratch"}, {"emptyDir", Value::EmptyObject()}})}));
     if (const auto user = ParseInt(options_.user)) pod = pod.With({"securityContext", "runAsUser"}, *user);
     if (!options_.architecture.empty()) pod = pod.With({"nodeSelector", "kubernetes.io/arch"}, options_.architecture);

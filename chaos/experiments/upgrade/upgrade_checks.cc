@@ -6,6 +6,7 @@
 
 #include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/cluster/await.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos {
@@ -139,7 +140,7 @@ void UpgradeChecks::AwaitTest() {
   } else {
     const Result<std::string> output = cluster_.env().disk().ReadAll(test_.log);
     broken_.push_back({kTestName, "exits with " + std::to_string(child_->ExitCode()), started_,
-                       output.ok() ? LastLines(*output) : "", kTestFails});
+                       output.ok() ? LastLines(cli::RedactedExcerpt(*output)) : "", kTestFails});
     run_.timeline.Add(cluster_.env().Now(), kTestName, kFails, broken_.back().why);
   }
   child_.reset();

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/secrets/redaction.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/strings.h"
 #include "reports/runs/own_directory.h"
 
@@ -18,7 +18,7 @@ Result<Ledger> ReadLedger(const std::string& directory, const std::string& setti
   if (!text.ok()) return text.status();
   Result<Ledger> ledger = ParseLedger(*text, migration);
   if (!ledger.ok()) return Status(Code::kInvalidArgument, path + ": " + ledger.status().message());
-  if (cli::Redacted(ledger->settings) == cli::Redacted(settings)) return ledger;
+  if (cli::MayBeSameCommand(ledger->settings, settings)) return ledger;
   return Status(Code::kInvalidArgument, path + " is from another search: " + Quote(ledger->settings));
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/mutant.h"
 #include "reports/replay_command.h"
 
@@ -41,7 +42,8 @@ std::string ReplayCommand(const Replay& replay) {
   }
   words.insert(words.end(), foreign, end);
   const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + reports::ShellWord(ActiveMutant()) + " ";
-  return "kubeproof " + mutant + replay.command + (words.empty() ? "" : " " + reports::ShellLine(words));
+  return "kubeproof " + mutant + replay.command +
+         (words.empty() ? "" : " " + reports::ShellLine(cli::PublicArguments(words)));
 }
 
 }  // namespace kp::search

@@ -138,8 +138,10 @@ void ReadEvents(Examination& exam) {
       if (std::ranges::count(names, name) == 0) names.push_back(name);
     }
     const Value& last = group.back();
-    exam.Warn({"events", "recent Event " + last["reason"].str() + " for " + last["involvedObject"]["kind"].str() + " " +
-                             Enumerate(names, 3) + ": " + Condense(last["message"].AsString())});
+    exam.Warn({"events",
+               "recent Event " + last["reason"].str() + " for " + last["involvedObject"]["kind"].str() + " " +
+                   Enumerate(names, 3),
+               {"its message: " + cli::PrivateText(last["message"].str() + "\n").Reference("events.log")}});
   }
 }
 

@@ -2,8 +2,10 @@
 #include "conformance/guest/health/evidence.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "conformance/guest/health/node_pods.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/api/views/conditions.h"
 #include "reference/base/strings.h"
@@ -13,6 +15,8 @@ namespace kp::conformance::health {
 namespace {
 
 using api::Value;
+using Lines = std::vector<std::string>;
+using LogOf = std::function<Lines(const std::string& container)>;
 
 constexpr size_t kIdDigits = 64;
 constexpr size_t kShownIdDigits = 8;
@@ -45,12 +49,34 @@ Duration WindowOfErrors(Examination& exam, const Value& pod, const std::string& 
   return age ? std::min(*age - kStartUp, kRecentLog) : kRecentLog;
 }
 
+struct LogQuery {
+  std::string container;
+  bool only_errors = false;
+};
+
+std::vector<std::string> LastLogLines(Examination& exam, const Value& pod, const LogQuery& query) {
+  const int64_t seconds = std::chrono::floor<std::chrono::seconds>(WindowOfErrors(exam, pod, query.container)).count();
+  if (query.only_errors && seconds < 1) return {};
+  const std::string path = client::PathOf(client::RefTo(client::kPods, pod, "log")) + "?container=" + query.container +
+                           "&tailLines=50" + (query.only_errors ? "&sinceSeconds=" + std::to_string(seconds) : "");
+  const Response log = exam.CallAll({{.target = path}}, 1, kLogBudget).front();
+  if (!log.ok() || log->AsString().starts_with("unable to retrieve container logs")) return {};
+  std::vector<std::string> lines;
+  for (const std::string_view line : Split(log->AsString(), '\n')) {
+    if (!Trim(line).empty() &&
+        (!query.only_errors || (ReportsError(line) && line.find(kUnknownName) == std::string_view::npos)))
+      lines.push_back(Condense(line));
+  }
+  lines.erase(lines.begin(), lines.end() - static_cast<std::ptrdiff_t>(std::min(lines.size(), kMostLogLines)));
+  return lines;
+}
+
 std::string ReasonAndMessage(const Value& state) {
   const std::string message = Condense(state["message"].AsString());
   return state["reason"].str() + (state["reason"].empty() || message.empty() ? "" : ": ") + message;
 }
 
-void AddContainer(Examination& exam, const Value& pod, const Value& status, Evidence& evidence) {
+void AddContainer(const Value& status, const LogOf& log_of, Evidence& evidence) {
   const Value& state = status["state"];
   const bool has_ended = state.Has("terminated");
   if (status["ready"].AsBool() || (has_ended && state["terminated"]["exitCode"].AsInt() == 0)) return;
@@ -67,7 +93,7 @@ void AddContainer(Examination& exam, const Value& pod, const Value& status, Evid
   }
   evidence.lines.push_back(line);
   std::vector<std::string> log;
-  if (state.Has("running") || !ended.is_null()) log = LastLogLines(exam, pod, {status["name"].str()});
+  if (state.Has("running") || !ended.is_null()) log = log_of(status["name"].str());
   for (const std::string& each : log) evidence.lines.push_back("log: " + each);
   if (!evidence.cause.empty() || state.Has("running")) return;
   const std::string words = ended["reason"] == Value("OOMKilled") ? "OOMKilled"
@@ -75,6 +101,46 @@ void AddContainer(Examination& exam, const Value& pod, const Value& status, Evid
                             : !log.empty()                        ? log.back()
                                                                   : RootCause(state["waiting"]["message"].AsString());
   evidence.cause = reason + (reason.empty() || words.empty() ? "" : ": ") + words;
+}
+
+std::vector<Value> WarningsOf(Examination& exam, const Value& pod) {
+  std::vector<Value> warnings = EventsOf(exam, pod["metadata"]["namespace"].str(), NameOf(pod));
+  std::erase_if(warnings, [&](const Value& event) {
+    const bool is_of_earlier_pod = event["involvedObject"]["uid"] != pod["metadata"]["uid"] &&
+                                   !pod["metadata"]["annotations"].Has("kubernetes.io/config.mirror");
+    return event["type"] != Value("Warning") || event["reason"] == Value("BackOff") || is_of_earlier_pod;
+  });
+  return warnings;
+}
+
+Evidence Describe(const Value& pod, const std::vector<Value>& warnings, const LogOf& log_of) {
+  const std::string ns = pod["metadata"]["namespace"].str();
+  const std::string node = pod["spec"]["nodeName"].str();
+  Evidence evidence{ReasonAndMessage(pod["status"]),
+                    {"Pod " + ns + "/" + NameOf(pod) + (node.empty() ? "" : " on " + node) + " is " +
+                     (pod["metadata"].Has("deletionTimestamp") ? "Terminating" : pod["status"]["phase"].str())}};
+  for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
+    for (const Value& status : pod["status"][list].items()) AddContainer(status, log_of, evidence);
+  }
+  std::vector<Value> reasons;
+  for (auto event = warnings.rbegin(); event != warnings.rend() && reasons.size() < kMostWarnings; ++event) {
+    if (std::ranges::count(reasons, (*event)["reason"]) > 0) continue;
+    reasons.push_back((*event)["reason"]);
+    evidence.lines.push_back("Event " + ReasonAndMessage(*event));
+  }
+  if (evidence.cause.empty()) evidence.cause = RootCause(LatestWarning(warnings));
+  return evidence;
+}
+
+// In a pod's status and in an Event, these are the only fields with free text.
+Value WithoutMessages(const Value& given) {
+  Value value = given.is_array() ? Value::EmptyArray() : given;
+  for (const Value& item : given.items()) value = value.Append(WithoutMessages(item));
+  for (const api::Member& member : given.members()) {
+    const std::string_view key = member.key.text();
+    value = key == "message" ? value.Without(key) : value.With(key, WithoutMessages(member.value));
+  }
+  return value;
 }
 
 }  // namespace
@@ -146,46 +212,29 @@ std::string LatestWarning(const std::vector<Value>& events) {
   return found == events.rend() ? "" : (*found)["message"].str();
 }
 
-std::vector<std::string> LastLogLines(Examination& exam, const Value& pod, const LogQuery& query) {
-  const int64_t seconds = std::chrono::floor<std::chrono::seconds>(WindowOfErrors(exam, pod, query.container)).count();
-  if (query.only_errors && seconds < 1) return {};
-  const std::string path = client::PathOf(client::RefTo(client::kPods, pod, "log")) + "?container=" + query.container +
-                           "&tailLines=50" + (query.only_errors ? "&sinceSeconds=" + std::to_string(seconds) : "");
-  const Response log = exam.CallAll({{.target = path}}, 1, kLogBudget).front();
-  if (!log.ok() || log->AsString().starts_with("unable to retrieve container logs")) return {};
-  std::vector<std::string> lines;
-  for (const std::string_view line : Split(log->AsString(), '\n')) {
-    if (!Trim(line).empty() &&
-        (!query.only_errors || (ReportsError(line) && line.find(kUnknownName) == std::string_view::npos)))
-      lines.push_back(Condense(line));
-  }
-  lines.erase(lines.begin(), lines.end() - static_cast<std::ptrdiff_t>(std::min(lines.size(), kMostLogLines)));
-  return lines;
+cli::PrivateText RecentErrorsOf(Examination& exam, const Value& pod) {
+  const LogQuery errors{.container = pod["spec"]["containers"][0]["name"].str(), .only_errors = true};
+  return cli::PrivateText(Join(LastLogLines(exam, pod, errors), "\n"));
 }
 
 Evidence EvidenceOfPod(Examination& exam, const Value& pod) {
-  const std::string ns = pod["metadata"]["namespace"].str();
-  const std::string node = pod["spec"]["nodeName"].str();
-  Evidence evidence{ReasonAndMessage(pod["status"]),
-                    {"Pod " + ns + "/" + NameOf(pod) + (node.empty() ? "" : " on " + node) + " is " +
-                     (pod["metadata"].Has("deletionTimestamp") ? "Terminating" : pod["status"]["phase"].str())}};
-  for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
-    for (const Value& status : pod["status"][list].items()) AddContainer(exam, pod, status, evidence);
+  const std::vector<Value> warnings = WarningsOf(exam, pod);
+  Evidence whole =
+      Describe(pod, warnings, [&](const std::string& container) { return LastLogLines(exam, pod, {container}); });
+  if (pod["metadata"]["namespace"].AsString() == exam.site().ns) {
+    // Admission may have added containers.
+    for (std::string& line : whole.lines) line = cli::RedactedExcerpt(line);
+    return {cli::RedactedExcerpt(whole.cause), whole.lines};
   }
-  std::vector<Value> warnings = EventsOf(exam, ns, NameOf(pod));
-  std::erase_if(warnings, [&](const Value& event) {
-    const bool is_of_earlier_pod = event["involvedObject"]["uid"] != pod["metadata"]["uid"] &&
-                                   !pod["metadata"]["annotations"].Has("kubernetes.io/config.mirror");
-    return event["type"] != Value("Warning") || event["reason"] == Value("BackOff") || is_of_earlier_pod;
-  });
-  std::vector<Value> reasons;
-  for (auto event = warnings.rbegin(); event != warnings.rend() && reasons.size() < kMostWarnings; ++event) {
-    if (std::ranges::count(reasons, (*event)["reason"]) > 0) continue;
-    reasons.push_back((*event)["reason"]);
-    evidence.lines.push_back("Event " + ReasonAndMessage(*event));
+  std::vector<Value> reasons(warnings.size());
+  std::ranges::transform(warnings, reasons.begin(), WithoutMessages);
+  Evidence shown = Describe(WithoutMessages(pod), reasons, [](const std::string&) { return Lines(); });
+  if (shown.cause.empty() && !reasons.empty()) shown.cause = reasons.back()["reason"].str();
+  if (whole.lines != shown.lines || whole.cause != shown.cause) {
+    const cli::PrivateText text(Join(whole.lines, "\n") + "\ncause: " + whole.cause + "\n");
+    shown.lines.push_back("its log and messages: " + text.Reference("pod.log"));
   }
-  if (evidence.cause.empty()) evidence.cause = RootCause(LatestWarning(warnings));
-  return evidence;
+  return shown;
 }
 
 Backends BackendsOf(Examination& exam, const std::string& ns, const std::string& service) {

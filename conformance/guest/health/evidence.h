@@ -1,4 +1,5 @@
-// The cluster's own words about an object that does not work: its state, its Events and its last log lines.
+// The cluster's own words about an object that does not work: its state, its Events and its last log lines. Unless the
+// object is the check's own, its messages and logs are private.
 #pragma once
 
 #include <string>
@@ -6,6 +7,7 @@
 #include <vector>
 
 #include "conformance/guest/health/examination.h"
+#include "fixtures/user/secrets/private_text.h"
 
 namespace kp::conformance::health {
 
@@ -32,12 +34,8 @@ const api::Value& TimeOfEvent(const api::Value& event);
 // The message of the latest warning; "" if there is none.
 std::string LatestWarning(const std::vector<api::Value>& events);
 
-// With `only_errors`, the lines are also recent, and not from the start-up of a container that went on running.
-struct LogQuery {
-  std::string container;
-  bool only_errors = false;
-};
-std::vector<std::string> LastLogLines(Examination& exam, const api::Value& pod, const LogQuery& query);
+// The recent errors in the log of the pod's first container, except for those from its start-up if it went on running.
+cli::PrivateText RecentErrorsOf(Examination& exam, const api::Value& pod);
 
 Evidence EvidenceOfPod(Examination& exam, const api::Value& pod);
 

@@ -159,10 +159,12 @@ class SystemPods {
       if (cause.empty())
         cause = LatestWarning(EventsOf(exam_, workload["metadata"]["namespace"].str(), NameOf(workload)));
       const std::string name = kind.plural + "/" + FullName(workload);
+      std::vector<std::string> details;
+      if (!cause.empty()) details = {"the controller's message: " + cli::PrivateText(cause).Reference("events.log")};
       if (IsCritical(workload["spec"]["template"]["spec"])) {
-        exam_.Fail({"system-pods", "critical pods are not created for", name, Condense(cause)});
+        exam_.Fail({"system-pods", "critical pods are not created for", name, "", details});
       } else {
-        exam_.Warn({"system-pods", "pods are not created for " + name + (cause.empty() ? "" : ": " + Condense(cause))});
+        exam_.Warn({"system-pods", "pods are not created for " + name, details});
       }
     }
   }
@@ -189,9 +191,8 @@ std::vector<std::string> RecordsOf(Examination& exam, const Program& program, co
   }
   pods.resize(std::min<size_t>(pods.size(), 2));
   for (const Value& pod : pods) {
-    const LogQuery errors{.container = pod["spec"]["containers"][0]["name"].str(), .only_errors = true};
-    for (const std::string& line : LastLogLines(exam, pod, errors))
-      lines.push_back("log of " + NameOf(pod) + ": " + line);
+    if (const cli::PrivateText errors = RecentErrorsOf(exam, pod); !errors.empty())
+      lines.push_back("errors in the log of " + NameOf(pod) + ": " + errors.Reference("errors.log"));
   }
   return lines;
 }

@@ -8,7 +8,7 @@
 #include "chaos/audit/charts/checks/changes.h"
 #include "chaos/audit/charts/inputs/result_or.h"
 #include "fixtures/options/suggestion.h"
-#include "fixtures/user/secrets/redaction.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
@@ -45,8 +45,10 @@ const Entry* TargetOf(const Manifest& manifest, const Write& write) {
 }
 
 // Messages about immutable fields quote the whole value. The rest of a secret could not be recognized after the cut.
-std::string Shortened(const std::string& whole) {
-  std::string message = cli::Redacted(whole);
+std::string Shortened(const Entry& entry, const std::string& whole) {
+  cli::Redaction settings;
+  cli::HideSettingsIn(entry.object, settings);
+  std::string message = cli::RedactedExcerpt(whole, settings);
   if (message.size() <= kLongestMessage) return message;
   return message.substr(0, reports::CharacterStart(message, kLongestMessage / 2)) + " ... " +
          message.substr(reports::CharacterStart(message, message.size() - kLongestMessage / 2));
@@ -86,7 +88,8 @@ Finding ExplainStatus(const Entry& entry, const Value& status) {
   const size_t start = message.find(" is invalid: ");
   return entry.Found(
       "refused",
-      "the server refuses it: " + Shortened(start == std::string::npos ? message : message.substr(start + 13)), field,
+      "the server refuses it: " + Shortened(entry, start == std::string::npos ? message : message.substr(start + 13)),
+      field,
       is_unknown ? "Correct the name or the indentation of this field." : "Correct the value that the server names.");
 }
 
@@ -128,7 +131,7 @@ Findings ExplainWarnings(const Manifest& manifest, const std::vector<Write>& wri
       } else if (!text.empty() && !text.ends_with("has no effect in this cluster") &&
                  !(entry->is_custom() && text.starts_with("metadata.finalizers"))) {
         const bool has_field = text.starts_with("spec.") || text.starts_with("metadata.");
-        found.push_back(entry->Found("server-warning", Shortened(text),
+        found.push_back(entry->Found("server-warning", Shortened(*entry, text),
                                      has_field ? text.substr(0, text.find_first_of(": ")) : "",
                                      "Change it as the server advises.", Severity::kRisk));
       }

@@ -149,7 +149,7 @@ std::vector<std::string> LocalDependenciesOf(const std::string& chart) {
 }
 
 Result<std::string> Fetch(const RemoteChart& chart, const Fetching& fetching) {
-  cli::HideCredentialsIn(std::vector{chart.repository});
+  cli::HideMarkedCredentialsIn(chart.repository);
   const std::string cache = fetching.cache.empty() ? fetching.scratch : fetching.cache;
   const std::string wanted = PlaceIn(cache, chart, chart.version);
   if (IsExact(chart.version) && fixtures::IsChart(wanted)) return wanted;

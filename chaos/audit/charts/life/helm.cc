@@ -88,10 +88,10 @@ class Helm : public Installer {
     const bool is_rendered = Contains(why, "unable to build kubernetes objects") ||
                              Contains(why, "resource mapping not found") ||
                              Contains(why, "invalid ownership metadata") || Contains(why, "failed to create: ");
-    if (!is_rendered) fixtures::HideCredentialsOf(version.chart);
+    failed.unexplained = fixtures::WithoutValuesOf(version.chart, why);
     if (!is_rendered && verb == "upgrade") return ExplainUnrendered(failed);
     if (!is_rendered)
-      return {.error = {Code::kInvalidArgument, "Helm cannot render " + version.path + ": " + why},
+      return {.error = {Code::kInvalidArgument, "Helm cannot render " + version.path + ": " + failed.unexplained},
               .wants_values = WantsValues(why)};
     Render(verb, version);
     const Words kinds = QuotedAfter(why, "no matches for kind \"");

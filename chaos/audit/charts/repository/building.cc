@@ -9,7 +9,6 @@
 #include "chaos/audit/charts/repository/loose_files.h"
 #include "fixtures/user/files/bounded_read.h"
 #include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/input_size.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
@@ -146,7 +145,6 @@ class Building {
     const auto text = file.empty() ? Result<std::string>("") : cli::ReadText(file);
     if (!text.ok()) return {Code::kInvalidArgument, text.status().message()};
     const auto written = file.empty() ? layer.content : api::ParseYaml(*text);
-    written.ok() ? cli::HideCredentialsIn(*written) : cli::HideCredentialsInLines(*text);
     const bool is_encrypted = written.ok() && Decrypted(*written) != *written;
     if (is_encrypted) doubt_ = "the values in " + file + " are encrypted";
     const bool is_usable = !file.empty() && !is_encrypted;

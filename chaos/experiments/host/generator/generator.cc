@@ -5,6 +5,7 @@
 #include "chaos/agent/host/host_names.h"
 #include "chaos/agent/host/node_load.h"
 #include "chaos/experiments/host/generator/steady_load.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reference/base/network_error.h"
 #include "reference/base/strings.h"
 #include "reference/transport/handshake.h"
@@ -160,7 +161,11 @@ class Generator : public runtime::Actor {
   // It keeps running, because the runner reads only the log of a ready pod.
   void Refuse(const std::string& why) { print_(TrafficLog::LineOfRefusal(why)); }
 
-  std::string Shown(const std::string& error) const { return redaction_.Apply(error).substr(0, kLongestError); }
+  std::string Shown(const std::string& error) const {
+    const bool lacks_ca = credentials_.tls.ca_pem.empty() && !credentials_.headers.empty() && IsCertificateError(error);
+    return cli::RedactedExcerpt(error, redaction_).substr(0, kLongestError) +
+           (lacks_ca ? "; to send credentials, name a TLS Secret with the server's CA in ca.crt" : "");
+  }
 
   runtime::Env& env_;
   const GeneratorSettings settings_;

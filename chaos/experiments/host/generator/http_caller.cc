@@ -155,7 +155,8 @@ transport::HttpClientOptions ClientOptionsFor(const GeneratorSettings& settings,
   if (!kind.tls) return options;
   options.tls = credentials.tls;
   options.tls.mode = transport::TlsOptions::Mode::kTls;
-  options.tls.insecure = options.tls.ca_pem.empty();  // like the kubelet's probes
+  // Like the kubelet's probes, requests without credentials accept any server.
+  options.tls.insecure = options.tls.ca_pem.empty() && credentials.headers.empty();
   options.tls.server_name = settings.server_name.empty() ? host.substr(0, host.rfind(':')) : settings.server_name;
   if (needs_http2) options.tls.alpn = {"h2"};
   return options;

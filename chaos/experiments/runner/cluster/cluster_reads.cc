@@ -2,6 +2,7 @@
 
 #include "chaos/agent/orders.h"
 #include "fixtures/backends/awaited_call.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -12,9 +13,13 @@ using api::Value;
 
 namespace {
 
-std::string WithMessage(const std::string& reason, const Value& state) {
+// A termination message can be the end of a log.
+std::string WithMessage(const Value& pod, const std::string& reason, const Value& state) {
   const std::string_view last_line = Split(Trim(state["message"].AsString()), '\n').back();
-  return last_line.empty() ? reason : reason + ": " + std::string(last_line);
+  if (last_line.empty()) return reason;
+  cli::Redaction settings;
+  cli::HideSettingsIn(pod["spec"], settings);
+  return reason + ": " + cli::RedactedExcerpt(last_line, settings);
 }
 
 }  // namespace
@@ -53,14 +58,14 @@ std::string WhyPodIsNotReady(const Value& pod) {
   const api::PodView view(pod);
   if (pod["metadata"].Has("deletionTimestamp")) return "the pod is terminating";
   if (view.IsReady()) return "";
-  if (!view.Reason().empty()) return WithMessage(std::string(view.Reason()), view.PodStatus());
+  if (!view.Reason().empty()) return WithMessage(pod, std::string(view.Reason()), view.PodStatus());
   const Value& scheduled = view.Condition("PodScheduled");
-  if (scheduled["status"].AsString() == "False") return WithMessage(scheduled["reason"].str(), scheduled);
+  if (scheduled["status"].AsString() == "False") return WithMessage(pod, scheduled["reason"].str(), scheduled);
   for (const Value& container : pod["status"]["initContainerStatuses"].items()) {
     const Value& ended = container["state"]["terminated"];
-    if (ended["exitCode"].AsInt() != 0) return WithMessage("an init container has failed", ended);
+    if (ended["exitCode"].AsInt() != 0) return WithMessage(pod, "an init container has failed", ended);
     const Value& waiting = container["state"]["waiting"];
-    if (!waiting["message"].empty()) return WithMessage(waiting["reason"].str(), waiting);
+    if (!waiting["message"].empty()) return WithMessage(pod, waiting["reason"].str(), waiting);
   }
   for (const Value& container : view.ContainerStatuses()) {
     const Value& state = container["state"];
@@ -68,9 +73,9 @@ std::string WhyPodIsNotReady(const Value& pod) {
     const bool crashes = waiting["reason"].AsString() == "CrashLoopBackOff";
     const Value& ended = crashes ? container["lastState"]["terminated"] : state["terminated"];
     if (!ended.is_null()) {
-      return WithMessage("the container exited with code " + std::to_string(ended["exitCode"].AsInt()), ended);
+      return WithMessage(pod, "the container exited with code " + std::to_string(ended["exitCode"].AsInt()), ended);
     }
-    if (!waiting["reason"].empty()) return WithMessage(waiting["reason"].str(), waiting);
+    if (!waiting["reason"].empty()) return WithMessage(pod, waiting["reason"].str(), waiting);
   }
   return "the pod is not ready";
 }

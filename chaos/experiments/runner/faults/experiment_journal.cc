@@ -11,8 +11,8 @@
 #include "fixtures/backends/awaited_call.h"
 #include "fixtures/backends/cluster/await.h"
 #include "fixtures/backends/cluster/run_lease.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/yaml.h"
-#include "reference/base/url_credentials.h"
 #include "reference/client/resources.h"
 
 namespace kp::chaos {
@@ -92,19 +92,31 @@ Status UndoEdits(fixtures::Cluster& cluster, const OpenRun& run) {
   return Status::Ok();
 }
 
-// Everyone who can read ConfigMaps can read a journal, and undoing a run needs no probe.
-Value WithoutPasswords(Value source) {
-  for (const char* list : {"steadyState", "abortIf"}) {
-    Value probes;
-    for (Value probe : source["spec"][list].items()) {
-      for (const char* kind : {"http", "prometheus"}) {
-        if (probe[kind].Has("url")) probe = probe.With({kind, "url"}, RedactedUrl(probe[kind]["url"].str()));
-      }
-      probes = probes.Append(probe);
-    }
-    if (!probes.is_null()) source = source.With({"spec", list}, probes);
-  }
-  return source;
+// Everyone who can read ConfigMaps can read a journal. Undoing a run needs only the names of what it creates or
+// changes.
+Value WithoutValues(const Value& source) {
+  Value spec = source["spec"];
+  const auto change = [&](const char* list, const std::function<Value(const Value&)>& changed) {
+    Value items;
+    for (const Value& item : spec[list].items()) items = items.Append(changed(item));
+    if (!items.is_null()) spec = spec.With(list, items);
+  };
+  change("objects", [](const Value& object) {
+    Value metadata = api::Obj({{"name", object["metadata"]["name"]}});
+    if (object["metadata"].Has("namespace")) metadata = metadata.With("namespace", object["metadata"]["namespace"]);
+    return api::Obj({{"apiVersion", object["apiVersion"]}, {"kind", object["kind"]}, {"metadata", metadata}});
+  });
+  change("faults", [](Value fault) {
+    const Value patch = fault["patch"];
+    for (const api::Member& field : patch.members())
+      fault = fault.With({"patch", field.key.text()}, Value::EmptyObject());
+    return fault;
+  });
+  change("traffic", [](const Value& traffic) {
+    return traffic["http"].Has("body") ? traffic.With({"http", "body"}, cli::kRedacted) : traffic;
+  });
+  return source.With("spec", cli::WithoutSettings(spec))
+      .With("metadata", api::Obj({{"name", source["metadata"]["name"]}}));
 }
 
 // Agents end the faults that nobody orders any more.
@@ -171,7 +183,7 @@ Result<OpenRun> OpenJournal(fixtures::Cluster& cluster, const Experiment& experi
   const client::ObjectRef ref = JournalOf(number, ns.empty() ? JournalNamespaceOf(experiment) : ns);
   const Value journal =
       api::Obj({{"metadata", api::Obj({{"name", ref.name}, {"labels", api::Obj({{kLabel, number}})}})},
-                {"data", api::Obj({{"experiment", api::ToYaml(WithoutPasswords(experiment.source))}})}});
+                {"data", api::Obj({{"experiment", api::ToYaml(WithoutValues(experiment.source))}})}});
   const auto write = [&](const std::string& place) {
     return AwaitCall(cluster,
                      [&](client::ObjectDone done) {

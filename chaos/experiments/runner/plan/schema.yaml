@@ -219,7 +219,7 @@ properties:
                   minLength: 1
                   description: >-
                     A Secret with a client certificate in tls.crt and tls.key, or a CA in ca.crt, or both. The server is
-                    verified only if there is a CA.
+                    verified if there is a CA, or if headers carry credentials.
                 serverName:
                   type: string
                   minLength: 1

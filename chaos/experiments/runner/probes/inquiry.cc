@@ -8,6 +8,7 @@
 #include "chaos/experiments/runner/cluster/workload_status.h"
 #include "chaos/hunt/operators/world.h"
 #include "fixtures/clients/dns_client.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/base/url_credentials.h"
@@ -302,7 +303,7 @@ void Inquiry::Run() {
 }
 
 void Inquiry::AwaitEnd() {
-  const std::string command = Quote(Join(probe_.command, " "));
+  const std::string command = Quote(Join(cli::CommandWithoutValues(probe_.command), " "));
   if (!child_->Running()) {
     const int code = child_->ExitCode();
     child_.reset();

@@ -4,6 +4,7 @@
 
 #include "chaos/hunt/operators/shipped/installation.h"
 #include "fixtures/backends/cluster/await.h"
+#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::operators {
@@ -72,7 +73,7 @@ Status OperatorCluster::Launch(std::set<std::string> watches) {
 Status OperatorCluster::LaunchAgain() {
   const Result<OperatorLaunch> launch = pod_->Prepare();
   if (!launch.ok()) return launch.status();
-  command_ = Join(launch->command, " ");
+  command_ = Join(cli::CommandWithoutValues(launch->command), " ");
   has_started_ = false;
   api_->BeginLife();
   return process_->Launch(*launch);
