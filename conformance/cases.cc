@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "conformance/case_schema.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/api/codecs/yaml.h"
@@ -23,16 +24,9 @@ namespace {
 using api::Value;
 using Keys = std::initializer_list<std::string_view>;
 
-const Keys kCaseKeys = {"id",         "then",  "since",   "until",       "needs",
-                        "leaveAlone", "steps", "bundled", "contradicts", "correction"};
 const Keys kVerbs = {"create", "update", "patch",   "get",     "list",   "delete", "watch",   "exec",
                      "logs",   "sleep",  "request", "webhook", "server", "plugin", "registry"};
 const Keys kExpectations = {"invalid", "status", "has", "expect"};
-const Keys kOtherKeys = {"apiVersion", "in",        "from",    "with",       "body",    "type",   "accept",
-                         "dry",        "manager",   "force",   "labels",     "fields",  "grace",  "propagation",
-                         "run",        "container", "input",   "answer",     "as",      "wait",   "stays",
-                         "save",       "let",       "cites",   "each",       "if",      "steps",  "note",
-                         "otherwise",  "options",   "headers", "background", "forward", "metrics"};
 // These apply to a group as a whole.
 const Keys kKeysOfGroup = {"steps", "each", "if", "let"};
 
@@ -44,15 +38,14 @@ void CheckStep(const Value& step, const std::string& where, std::vector<std::str
   for (const auto& member : step.members()) {
     const std::string_view key = member.key.text();
     verbs += IsAmong(key, kVerbs) ? 1 : 0;
-    has_expectation |= IsAmong(key, kExpectations);
-    if (!IsAmong(key, kVerbs) && !IsAmong(key, kExpectations) && !IsAmong(key, kOtherKeys))
-      problems.push_back(where + ": unknown key '" + std::string(key) + "'");
+    // An empty `has` or `expect` only cancels that of the group.
+    has_expectation |= IsAmong(key, kExpectations) && (key == "status" || !member.value.empty());
   }
+  for (const std::string& error : StepTypeErrors(step)) problems.push_back(where + ": " + error);
   if (step.empty() || verbs > 1) problems.push_back(where + ": a step must be a mapping with at most one verb");
   if (step.Has("background") && !step.Has("steps") && !step.Has("save"))
     problems.push_back(where + ": `background` needs `save`");
   if (step.Has("delete") && step["dry"].AsBool()) problems.push_back(where + ": `delete` has no dry run");
-  if (step.Has("cites") && !step["cites"].is_string()) problems.push_back(where + ": cites must be a string");
   if (step.Has("cites") && !step.Has("steps") && !has_expectation)
     problems.push_back(where + ": it cites a statement, but has no expectation");
   int number = 0;
@@ -60,18 +53,12 @@ void CheckStep(const Value& step, const std::string& where, std::vector<std::str
 }
 
 void CheckCase(const Value& test, const std::string& where, std::vector<std::string>& problems) {
-  for (const auto& member : test.members()) {
-    if (!IsAmong(member.key.text(), kCaseKeys))
-      problems.push_back(where + ": unknown key '" + std::string(member.key.text()) + "'");
-  }
+  for (const std::string& error : CaseTypeErrors(test)) problems.push_back(where + ": " + error);
   if (!IsCase(test["id"].AsString()) || std::ranges::count(test["id"].AsString(), '/') != 2)
     problems.push_back(where + ": the id must be documented/TOPIC/FACT");
   if (test["then"].empty() || test["steps"].empty()) problems.push_back(where + ": it needs `then` and `steps`");
   if (test.Has("contradicts") != test.Has("correction"))
     problems.push_back(where + ": `contradicts` and `correction` belong together");
-  for (const char* key : {"since", "until"}) {
-    if (test.Has(key) && !test[key].is_string()) problems.push_back(where + ": " + key + " must be a string");
-  }
   for (const Value& need : test["needs"].items()) {
     if (const Result<Need> read = ParseNeed(need.AsString()); !read.ok())
       problems.push_back(where + ": " + read.status().message());

@@ -21,7 +21,7 @@
     - {create: "ValidatingAdmissionPolicyBinding/${own}", from: {spec: {policyName: "${own}", validationActions: [Deny]}}}
     - {update: PodDisruptionBudget/a/status, with: {status.observedGeneration: 2}, dry: true, wait: true, status: 422}
     - {update: PodDisruptionBudget/a, with: {spec.minAvailable: 0%}, has: {metadata.generation: 2}}
-    - {<<: *evict, status: null, background: 1, save: answer}
+    - {<<: *evict, status: 200, background: 1, save: answer}
     - {wait: true, expect: "answer[0].order > 0"}
     - {<<: *current, wait: false, otherwise: the controller has written the status through another API server}
     - {expect: "answer[0].status == 429", cites: "3d1572fffd"}

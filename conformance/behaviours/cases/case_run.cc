@@ -5,11 +5,13 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/cases/actions.h"
 #include "conformance/behaviours/objects.h"
+#include "conformance/case_schema.h"
 #include "conformance/cases.h"
 #include "conformance/selection.h"
 #include "conformance/test_image.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/emulated_version.h"
+#include "reference/base/kubernetes_version.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance::cases {
@@ -144,7 +146,7 @@ class CaseRun {
     t_.Step(title);
     std::string wrong;
     const auto holds = [&] { return (wrong = Try(step, written["has"])).empty(); };
-    if (step.Has("wait")) {
+    if (step.Has("wait") && step["wait"] != Value(false)) {
       try {
         t_.Eventually(title, holds, TimeOf(step["wait"], 30s));
       } catch (TestEnd& end) {
@@ -193,6 +195,8 @@ class CaseRun {
     if (step.Has("save") && !step.Has("watch") && !step.Has("background")) variables_.Set(step["save"].str(), self);
     const Result<Value> parts = variables_.Filled(has);
     if (!parts.ok()) return parts.status().message();
+    for (const std::string& error : ExpectationTypeErrors(has.is_null() ? step : step.With("has", *parts)))
+      Must(Status(Code::kInvalidArgument, error));
     if (std::string missing = MissingPart(self, *parts); !missing.empty()) return missing;
     const Value& expect = step["expect"];
     const Value conditions = expect.is_string() ? Arr({expect}) : expect;
