@@ -100,7 +100,7 @@ class Checker {
     switch (type.kind) {
       case Kind::kDyn:
       case Kind::kParameter: return {};
-      case Kind::kMap: return type.parts[1];
+      case Kind::kMap: return type.fields && type.fields->contains(name) ? type.fields->at(name) : type.parts[1];
       case Kind::kOptional: return Type::OptionalOf(Field(at, type.parts[0], name));
       default: break;
     }

@@ -170,6 +170,7 @@ class Resolver {
 
   Node LoopOf(const Loop& loop) {
     Node node = Make(Op::kLoop);
+    if (loop.variable != kUnusedVariable) node.at = loop.initial->at;
     node.parts.push_back(Of(*loop.range));
     node.parts.push_back(Of(*loop.initial));
     node.slot = slots_++;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -36,9 +37,10 @@ struct Node {
   Op op = Op::kConstant;
   Value constant;
   std::string name;
-  size_t slot = 0;         // of a variable, or of what a loop makes
-  size_t first_slot = 0;   // of a loop's variables
-  size_t second_slot = 0;  // the same as first_slot where there is one variable
+  size_t slot = 0;           // of a variable, or of what a loop makes
+  size_t first_slot = 0;     // of a loop's variables
+  size_t second_slot = 0;    // the same as first_slot where there is one variable
+  std::optional<size_t> at;  // of a loop in the source, unless the loop only gives a value a name
   std::vector<Node> parts;
   std::vector<bool> optional;              // of a list or map
   std::vector<const Overload*> overloads;  // of a call, those with so many arguments

@@ -7,6 +7,7 @@
 #include "reference/cel/checker.h"
 #include "reference/cel/cost.h"
 #include "reference/cel/estimate.h"
+#include "reference/cel/loop_trace.h"
 #include "reference/cel/node.h"
 #include "reference/cel/parser.h"
 
@@ -24,7 +25,8 @@ Value FieldOf(const Value& value, const std::string& name) {
 
 class Evaluator {
  public:
-  Evaluator(std::vector<Value> slots, uint64_t limit) : slots_(std::move(slots)), limit_(limit) {}
+  Evaluator(std::vector<Value> slots, uint64_t limit, std::vector<LoopRun>* trace = nullptr)
+      : slots_(std::move(slots)), limit_(limit), trace_(trace) {}
 
   uint64_t cost() const { return cost_; }
   bool is_too_much() const { return cost_ > limit_; }
@@ -195,11 +197,17 @@ class Evaluator {
       slots_[node.slot] = Of(node.parts[3]);
       if (is_too_much()) break;
     }
-    return Of(node.parts[4]);
+    Value result = Of(node.parts[4]);
+    if (trace_ != nullptr && node.at) {
+      const bool is_empty = (result.Is(Kind::kList) || result.Is(Kind::kMap)) && result.size() == 0;
+      trace_->push_back({.at = *node.at, .elements = range.size(), .has_empty_result = is_empty});
+    }
+    return result;
   }
 
   std::vector<Value> slots_;
   const uint64_t limit_;
+  std::vector<LoopRun>* const trace_;
   uint64_t cost_ = 0;
 };
 
@@ -242,6 +250,20 @@ Evaluation Program::Evaluate(const Variables& variables, uint64_t limit) const {
   Value value = evaluator.Of(*root_);
   if (evaluator.is_too_much()) value = Value::Error("operation cancelled: actual cost limit exceeded");
   return {std::move(value), evaluator.cost()};
+}
+
+std::vector<LoopRun> TraceLoops(const Expr& expr, const Variables& variables, uint64_t limit) {
+  Environment environment;
+  std::vector<Value> slots;
+  for (const auto& [name, value] : variables) {
+    environment.variables[name] = Type();
+    slots.push_back(value);
+  }
+  const Resolved resolved = Resolve(expr, environment);
+  slots.resize(resolved.slots);
+  std::vector<LoopRun> trace;
+  Evaluator(std::move(slots), limit, &trace).Of(resolved.root);
+  return trace;
 }
 
 }  // namespace kp::cel

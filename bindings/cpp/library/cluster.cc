@@ -3,6 +3,7 @@
 
 #include "bindings/cpp/library/cluster_state.h"
 #include "chaos/api/component_doors.h"
+#include "chaos/experiments/runner/probes/field_check.h"
 #include "fixtures/backends/cluster/await.h"
 #include "fixtures/backends/start_cluster.h"
 #include "fixtures/install/manifests.h"
@@ -178,6 +179,8 @@ void Cluster::WaitUntil(const std::string& what, const std::function<bool()>& co
 
 Value Cluster::WaitFor(const Ref& object, const std::string& expression, Duration timeout) {
   const kp::chaos::Expectation expected = Must(kp::chaos::Expectation::Parse(expression));
+  const api::Value type = api::Obj({{"apiVersion", object.api_version}, {"kind", object.kind}});
+  Must(kp::chaos::CheckExpressionOf(api::GroupVersionKind::Of(type), expression, *state_->cluster));
   Value found;
   std::string reason = "it could not be read";
   const auto holds = [&] {

@@ -125,6 +125,12 @@ TEST(PublicCluster, SaysWhyAWaitHasTimedOut) {
   EXPECT_GE(cluster.Now(), seconds(4));
 }
 
+TEST(PublicCluster, RefusesAWaitForAFieldThatDoesNotExist) {
+  Cluster cluster;
+  cluster.Apply(kSettings);
+  EXPECT_THAT([&] { cluster.WaitFor(Settings(), "!has(self.dta)"); }, Refuses(R"(did you mean "data"?)"));
+}
+
 TEST(PublicFault, IsUndoneWhenTheBodyThrows) {
   Cluster cluster;
   cluster.Apply(kSettings);

@@ -136,6 +136,7 @@ Evidence EvidenceOfProbes(const Experiment& experiment, const SteadyState& stead
     const Inquiry& inquiry = *steady.inquiries()[i];
     const Probe& probe = inquiry.probe();
     NoteFailures(probe, steady, so_far, evidence);
+    if (const std::string why = steady.WhyVacuous(i); !why.empty()) evidence.claim.Doubt(probe.name + ": " + why);
     if (inquiry.lacks_pods()) {
       evidence.notes.push_back(probe.name +
                                ": the status may be outdated; checking it needs the permission to list pods");

@@ -130,6 +130,16 @@ TEST_F(EvidenceTest, AllOfNoPodsIsNotASteadyState) {
   EXPECT_EQ(Play(none + " || self.items.size() == 0'", harmless_), Outcome::kPass) << said_;
 }
 
+TEST_F(EvidenceTest, AFilterThatMatchesNothingLeavesNoVerdict) {
+  const auto running = [](const std::string& app) {
+    return "object: {apiVersion: v1, kind: Pod}, expect: \"self.items.filter(p, p.metadata.labels.app == '" + app +
+           "').all(p, p.status.phase == 'Running')\"";
+  };
+  EXPECT_EQ(Play(running("web"), harmless_), Outcome::kPass) << said_;
+  EXPECT_EQ(Play(running("wbe"), "{fault: delete-pods, count: all}"), Outcome::kInconclusive) << said_;
+  EXPECT_THAT(result_.message, HasSubstr("never had an element"));
+}
+
 TEST_F(EvidenceTest, ARelapseDuringTheSettlingTimeIsPartOfTheRecovery) {
   errors_ = [](Duration at) { return at > 13s && at < 20s ? "1" : "0"; };
   ASSERT_EQ(Play(Errors(), harmless_, "settle: 5s"), Outcome::kPass) << said_;

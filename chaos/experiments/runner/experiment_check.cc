@@ -8,6 +8,7 @@
 #include "chaos/experiments/runner/forecast/node_forecast.h"
 #include "chaos/experiments/runner/forecast/object_forecast.h"
 #include "chaos/experiments/runner/plan/fault_support.h"
+#include "chaos/experiments/runner/probes/field_check.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos {
@@ -97,6 +98,7 @@ Status CheckExperiment(const Experiment& experiment, fixtures::Cluster& cluster)
   if (Status good = CheckIdleFields(experiment.idle_fields, cluster.backend()); !good.ok()) return good;
   if (Status able = CheckRunsOn(experiment, cluster.backend()); !able.ok()) return able;
   if (Status able = CheckReach(experiment, cluster); !able.ok()) return able;
+  if (Status known = CheckFields(experiment, cluster); !known.ok()) return known;
   std::vector<FaultSpec> faults;
   for (const PlannedBreak& fault : experiment.faults) {
     if (fault.process && IsComponentBreak(*fault.process, cluster.backend())) {

@@ -22,6 +22,7 @@
 #include "chaos/experiments/runner/own_objects.h"
 #include "chaos/experiments/runner/probes/abort_conditions.h"
 #include "chaos/experiments/runner/probes/experiment_load.h"
+#include "chaos/experiments/runner/probes/field_check.h"
 #include "chaos/experiments/runner/probes/recovery.h"
 #include "chaos/experiments/runner/probes/steady_state.h"
 #include "chaos/experiments/runner/stored_data.h"
@@ -148,6 +149,7 @@ class Runner {
     if (Status started = StartPrograms(); !started.ok()) return started;
     if (Status started = steady_.Start(); !started.ok()) return started;
     if (Status holds = AwaitSteadyState(); !holds.ok()) return holds;
+    if (Status known = CheckLateFields(experiment_, steady_, cluster_); !known.ok()) return known;
     // Whoever holds the faults may delete objects meanwhile, and so may an upgrade.
     if (!options_.is_released && !experiment_.faults.empty()) stored_.Note();
     const auto baselines = traffic_.Start(run_.number, options_.reach.variable);

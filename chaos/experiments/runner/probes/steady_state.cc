@@ -62,7 +62,11 @@ std::vector<std::pair<const Probe*, std::string>> SteadyState::NotHolding(Time s
 void SteadyState::Watch(std::function<void(const Failure&)> on_broken, std::function<size_t()> occasions) {
   occasions_ = std::move(occasions);
   on_broken_ = std::move(on_broken);
-  for (const auto& inquiry : inquiries_) inquiry->KeepBefore();
+  ranges_.clear();
+  for (const auto& inquiry : inquiries_) {
+    inquiry->KeepBefore();
+    ranges_.emplace_back(inquiry->probe(), inquiry->answer());
+  }
 }
 
 std::optional<Time> SteadyState::holds_since() const {
@@ -115,6 +119,7 @@ void SteadyState::OnAnswer(size_t number) {
   if (silent && failing) failures_[*failing].unknown += asked - *silent;
   silent.reset();
   ++observations_[number];
+  if (inquiry.evaluated()) ranges_[number].Observe({.self = inquiry.answer(), .holds = holds, .at = asked});
   if (holds) longest_waits_[number] = std::max(longest_waits_[number], now - inquiry.paused() - asked);
   if (holds && !failing) return;
   if (!failing) BeginFailure(number);

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "chaos/experiments/runner/probes/empty_ranges.h"
 #include "chaos/experiments/runner/probes/inquiry.h"
 
 namespace kp::chaos {
@@ -50,6 +51,8 @@ class SteadyState {
   int64_t observations(size_t probe) const { return observations_[probe]; }
   // The longest time since Watch that this probe has waited for a result with which it held.
   Duration longest_wait(size_t probe) const { return longest_waits_[probe]; }
+  // The reason why this probe may have held since Watch only because a list was empty, or "".
+  std::string WhyVacuous(size_t probe) const { return probe < ranges_.size() ? ranges_[probe].Doubt() : ""; }
   // In the order of their beginnings.
   const std::vector<Failure>& failures() const { return failures_; }
 
@@ -91,6 +94,7 @@ class SteadyState {
   std::vector<Outage> outages_;               // the same
   std::vector<int64_t> observations_;         // the same
   std::vector<Duration> longest_waits_;       // the same
+  std::vector<EmptyRanges> ranges_;           // the same, since Watch
   std::function<size_t()> occasions_;
   std::vector<Silence> silences_;
   std::vector<Failure> failures_;
