@@ -23,7 +23,7 @@ void PrintRow(const std::string& name, const std::string& enables, const Status&
 
 std::string Verdict(bool real) {
   if (real) return "runs real containers here.";
-  if (!containers::CanTraceContainers().ok()) return "simulates containers here.";
+  if (!containers::CanTraceContainers().ok()) return "cannot run containers here, and needs --runtime simulated.";
   return "runs containers here by tracing their processes, so they have no " + std::string(containers::kLacksOfTraced) +
          ".";
 }

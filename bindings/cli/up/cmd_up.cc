@@ -94,9 +94,9 @@ Status ChooseRuntime(const std::string& wanted, const Status& no_own_root, fixtu
          able.message());
     return Status::Ok();
   }
-  if (wanted == "process") return {able.code(), "this host cannot run real containers: it lacks " + able.message()};
-  std::fprintf(stderr, "kubeproof up: containers are simulated, because this host lacks %s\n", able.message().c_str());
-  return Status::Ok();
+  // Simulated containers run no programs, so a user's test could pass although its Job would have failed.
+  return {able.code(), "this host cannot run real containers: it lacks " + able.message() +
+                           "; with --runtime simulated, pods become ready without running their programs"};
 }
 
 // Once the runtime is chosen.
@@ -481,6 +481,8 @@ int RunUp(int argc, char** argv) {
     if (chosen.ok()) return RunCluster(up, outside, *budget);
     return Complain("up", chosen.message(), chosen.code() == Code::kInvalidArgument ? kUsage : kEnvironment);
   };
+  if (up.runtime == "simulated" && options.stock.any() && options.nodes > 0)
+    Tell("containers are simulated, so their programs do not run; --real-containers runs them");
   const bool real = up.runtime != "simulated" && options.runtime_endpoint.empty() && options.nodes > 0;
   if (!real || geteuid() == 0) return run("", {});
   if (options.stock.any()) return Complain("up", "with --kubernetes, real containers need root", kEnvironment);
