@@ -49,14 +49,27 @@ void AddAccessFlags(Flags& flags, apiserver::AccessFlags& access) {
   flags.Text("authorization-webhook-cache-unauthorized-ttl", &access.denied_kept);
 }
 
+// A test suite that turns a feature off, or an admission plugin on, could pass on a server that does neither.
+Status CheckSettingsOfSuite(const Flags& flags, const apiserver::CommandLine& line, std::vector<std::string> settings) {
+  if (const auto gates = apiserver::ParseFeatureGates(line.feature_gates); gates.ok())
+    settings.insert(settings.end(), gates->unsupported.begin(), gates->unsupported.end());
+  std::erase_if(settings, [](const std::string& each) { return ParseBool(Trim(Split(each, '=').back())) != false; });
+  if (const auto missing = apiserver::MissingPlugins(line.enabled_plugins); missing.ok())
+    settings.insert(settings.end(), missing->begin(), missing->end());
+  if (std::ranges::count(flags.ignored(), "admission-control") > 0) settings.emplace_back("--admission-control");
+  if (settings.empty()) return Status::Ok();
+  return {Code::kInvalidArgument,
+          "this API server does not support " + Join(settings, ", ") + "; such a suite needs the stock kube-apiserver"};
+}
+
 // These are not errors, because most command lines use them to enable what this server has anyway.
 void WarnOfIgnoredApiFlags(const Flags& flags, const apiserver::CommandLine& line) {
   const Result<apiserver::FeatureGates> gates = apiserver::ParseFeatureGates(line.feature_gates);
   if (gates.ok() && !gates->unsupported.empty()) {
     (void)Complain("apiserver", "warning: --feature-gates has no effect for " + Join(gates->unsupported, ", "), kPass);
   }
-  for (const std::string& name : flags.ignored()) {
-    if (name != "runtime-config" && name != "admission-control") continue;
+  for (const std::string name : {"runtime-config", "admission-control"}) {
+    if (!flags.Given(name)) continue;
     (void)Complain("apiserver", "warning: --" + name + " has no effect, so the API may differ from what you asked for",
                    kPass);
   }
@@ -155,11 +168,15 @@ int RunApiserver(int argc, char** argv) {
   AddFlags(flags, line, issuers);
   std::string network;
   flags.Text("network-namespace", &network);
+  std::vector<std::string> apis;
+  flags.List("runtime-config", &apis);
   if (argv[0] == kKubeApiserver && WantsHelp(argc, argv)) {
     std::printf("%s", UpstreamHelp(kKubeApiserver, flags, "apiserver").c_str());
     return kPass;
   }
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("apiserver", status.message(), kUsage);
+  const Status supported = argv[0] == kKubeApiserver ? CheckSettingsOfSuite(flags, line, apis) : Status::Ok();
+  if (!supported.ok()) return Complain("apiserver", supported.message(), kUsage);
   WarnOfIgnoredApiFlags(flags, line);
   if (!issuers.empty()) line.issuer = issuers.front();
   if (!network.empty() && line.advertise_address.empty()) {

@@ -191,8 +191,11 @@ class Envtest(unittest.TestCase):
                 ("etcd", ["--no-such-flag"], 2, "no-such-flag"), ("etcd", ["verify"], 2, "verify"),
                 ("etcd", ["--data-dir=/proc/none"], 1, "/proc/none"),
                 ("kube-apiserver", ["--no-such-flag"], 1, "no-such-flag"),
-                ("kube-apiserver", ["--feature-gates=A=false"], 1, "warning: --feature-gates has no effect"),
-                ("kube-apiserver", ["--runtime-config=batch/v1=false"], 1, "warning: --runtime-config has no effect"),
+                ("kube-apiserver", ["--feature-gates=A=true"], 1, "warning: --feature-gates has no effect"),
+                ("kube-apiserver", ["--feature-gates=A=false"], 1, "does not support A=false"),
+                ("kube-apiserver", ["--runtime-config=api/all=true"], 1, "warning: --runtime-config has no effect"),
+                ("kube-apiserver", ["--runtime-config=batch/v1=false"], 1, "does not support batch/v1=false"),
+                ("kube-apiserver", ["--enable-admission-plugins=AlwaysDeny"], 1, "does not support AlwaysDeny"),
                 ("kube-apiserver", ["--etcd-servers=http://127.0.0.1:1"], 1, "service-account-issuer")):
             done = self.run_program(name, *flags)
             self.assertEqual((name, flags, done.returncode), (name, flags, code), done.stderr)

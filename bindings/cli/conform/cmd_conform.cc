@@ -74,7 +74,9 @@ Result<std::vector<const Entry*>> SelectEntries(ConformOptions& options, const P
     for (const std::string& pattern : patterns) {
       const auto matches = [&pattern](const auto& entry) { return conformance::MatchesAnywhere(pattern, entry.first); };
       if (std::ranges::any_of(python.catalogue().entries, matches)) continue;
-      std::fprintf(stderr, "kubeproof conform: warning: --%s %s matches no behaviour\n", flag, pattern.c_str());
+      const std::string problem = "--" + std::string(flag) + " " + pattern + " matches no behaviour";
+      if (flag == std::string_view("only")) return Status(Code::kInvalidArgument, problem);
+      std::fprintf(stderr, "kubeproof conform: warning: %s\n", problem.c_str());
     }
   }
   conformance::Selection selection = options.selection;
@@ -91,9 +93,10 @@ Result<std::vector<const Entry*>> SelectEntries(ConformOptions& options, const P
   const auto is_selected = [&](const auto& test) {
     return std::ranges::count(*entries, test.entry.id, &Entry::id) > 0;
   };
-  if (entries.ok() && !options.tests.empty() && std::ranges::none_of(python.tests(), is_selected)) {
-    std::fputs("kubeproof conform: warning: no test of --tests is selected\n", stderr);
-  }
+  // Another shard, or the earlier run, may have checked them.
+  const bool is_part = selection.shard.count > 1 || !options.rerun_from.empty();
+  if (entries.ok() && !options.tests.empty() && !is_part && std::ranges::none_of(python.tests(), is_selected))
+    return Status(Code::kInvalidArgument, "no test of --tests is selected");
   return entries;
 }
 

@@ -11,18 +11,19 @@ using Modes = std::vector<Flags::Exceptions>;
 void AddStoreModes(const ClusterShape& shape, Modes& modes) {
   const bool is_running = shape.etcd.given();
   modes.push_back({.name = is_running ? "with --etcd-endpoints" : "with --etcd",
-                   .ignores = {"nodes", "emulated-version", "ip-family", "tls", "log-level", "strict"},
+                   .ignores = {"nodes", "log-level"},
                    .refuses = {"experiment", "etcd-servers", "apiservers", "real-containers", "image", "docker-config",
-                               "page", "complete"}});
-  modes.back().ignores.emplace_back(is_running ? "members" : "allow-disruptive");
+                               "page", "complete", "emulated-version", "ip-family", "tls", "strict"}});
+  if (is_running) modes.back().refuses.emplace_back("members");
+  if (!is_running) modes.back().ignores.emplace_back("allow-disruptive");
 }
 
 void AddBackendModes(const ConformOptions& options, Modes& modes) {
   const ClusterShape& shape = options.shape;
   if (options.backends == std::vector{Backend::kRemote}) {
     modes.push_back({.name = "on your own cluster",
-                     .ignores = {"nodes", "members", "ip-family", "real-containers", "cni", "tls", "log-level"},
-                     .refuses = {"etcd-servers"}});
+                     .ignores = {"real-containers", "tls", "log-level"},
+                     .refuses = {"etcd-servers", "nodes", "members", "ip-family", "cni"}});
     if (shape.faults)
       modes.push_back({.name = "with --faults on your own cluster", .ignores = {"jobs"}, .refuses = {"quick"}});
     return;
@@ -42,7 +43,7 @@ void AddBackendModes(const ConformOptions& options, Modes& modes) {
     modes.push_back({.name = "without --real-containers or --kubeconfig", .refuses = {"image", "docker-config"}});
   }
   if (!shape.etcd_servers.empty()) {
-    modes.push_back({.name = "with --etcd-servers", .ignores = {"members"}, .refuses = {"faults", "experiment"}});
+    modes.push_back({.name = "with --etcd-servers", .refuses = {"members", "faults", "experiment"}});
   }
 }
 
@@ -60,16 +61,16 @@ void AddActionModes(const ConformOptions& options, Modes& modes) {
          .refuses = {"check-determinism", "baseline", "for"}});
   } else if (options.check_determinism) {
     modes.push_back({.name = "with --check-determinism",
-                     .ignores = {"expected-failures", "extra-expected-failures", "messages", "strict"},
-                     .refuses = {"baseline", "for"}});
+                     .ignores = {"expected-failures", "extra-expected-failures"},
+                     .refuses = {"baseline", "for", "messages", "strict"}});
   }
   // A failure that depends on the timing of a fault is what such a run looks for.
   const bool is_disturbed = options.shape.faults || !options.shape.experiment.empty() || options.shape.upgrade_to != 0;
   if (is_disturbed) modes.push_back({.name = "with --faults, --experiment or --upgrade-to", .refuses = {"retries"}});
   if (options.shape.quick) {
     modes.push_back({.name = "with --quick",
-                     .ignores = {"slow", "allow-disruptive", "strict"},
-                     .refuses = {"id", "page", "complete", "rerun-failed", "worlds", "for"}});
+                     .ignores = {"allow-disruptive"},
+                     .refuses = {"slow", "strict", "id", "page", "complete", "rerun-failed", "worlds", "for"}});
   }
   // The fixture `cluster` of such tests would not have these settings.
   if (!options.tests.empty()) {
@@ -78,8 +79,7 @@ void AddActionModes(const ConformOptions& options, Modes& modes) {
                                  "feature-gates", "ip-family", "cni", "etcd", "etcd-servers", "etcd-endpoints",
                                  "worlds", "check-determinism", "transcripts"}});
   }
-  if (!options.worlds.empty())
-    modes.push_back({.name = "with --worlds", .ignores = {"seed", "seeds"}, .refuses = {"for"}});
+  if (!options.worlds.empty()) modes.push_back({.name = "with --worlds", .refuses = {"seed", "seeds", "for"}});
 }
 
 }  // namespace

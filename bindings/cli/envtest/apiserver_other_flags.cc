@@ -42,7 +42,6 @@ constexpr const char* kApiserverSettings[] = {
     "peer-advertise-port",
     "peer-ca-file",
     "request-timeout",
-    "runtime-config",
     "service-account-max-token-expiration",
     "show-hidden-metrics-for-version",
     "shutdown-delay-duration",

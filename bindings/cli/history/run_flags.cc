@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::string_view kNoNemesis = "none";
 
-void WarnOfIdleFaultOptions(std::string_view nemesis) {
+Status CheckFaultOptions(std::string_view nemesis) {
   for (const std::string_view text : Split(nemesis, ',')) {
     const std::vector<std::string_view> parts = Split(text, ':');
     const fixtures::FaultInfo* fault = text.empty() ? nullptr : FindFault(parts[0], fixtures::Scope::kProcess);
@@ -19,10 +19,11 @@ void WarnOfIdleFaultOptions(std::string_view nemesis) {
       const size_t equals = parts[i].find('=');
       const std::string_view option = equals == std::string_view::npos ? "target" : parts[i].substr(0, equals);
       if (option == "every" || (option == "for" ? fault->Has(fixtures::kLasts) : fault->Takes(option))) continue;
-      Complain("run", "warning: --nemesis: " + Quote(parts[i]) + " has no effect on " + std::string(fault->name),
-               kUsage);
+      return {Code::kInvalidArgument,
+              "--nemesis: " + Quote(parts[i]) + " cannot be used with " + std::string(fault->name)};
     }
   }
+  return Status::Ok();
 }
 
 Status ParseRunOptions(RunFlags& flags) {
@@ -35,7 +36,7 @@ Status ParseRunOptions(RunFlags& flags) {
     if (!faults.ok()) return faults.error();
     if (faults->empty()) return {Code::kInvalidArgument, "--nemesis names no fault; use --nemesis none for that"};
     options.faults = *std::move(faults);
-    WarnOfIdleFaultOptions(flags.nemesis);
+    if (Status used = CheckFaultOptions(flags.nemesis); !used.ok()) return used;
   }
   Result<Duration> time = ParseDuration(flags.time);
   if (!time.ok()) return {Code::kInvalidArgument, "--duration: " + time.error().message()};
@@ -74,13 +75,13 @@ Status ChooseRunBackend(const Flags& parser, RunFlags& flags) {
     flags.backend = "remote";
     if (const auto store = flags.store.Resolve(); !store.ok()) return store.status();
     return parser.CheckExceptions(
-        {.name = "with --etcd-endpoints", .ignores = {"backend", "members", "shrink"}, .refuses = {"etcd"}});
+        {.name = "with --etcd-endpoints", .ignores = {"shrink"}, .refuses = {"etcd", "backend", "members"}});
   }
   Flags::Exceptions mode{.name = "without --etcd-endpoints",
                          .refuses = {"etcd-cafile", "etcd-certfile", "etcd-keyfile"}};
   if (Status usable = parser.CheckExceptions(mode); !usable.ok()) return usable;
   if (!flags.etcd.empty() && parser.Given("backend") && flags.is_simulated()) {
-    Complain("run", "warning: --backend sim has no effect with --etcd, which runs as local processes", kUsage);
+    return {Code::kInvalidArgument, "--backend sim cannot be used with --etcd, which runs as local processes"};
   }
   if (starts_apiservers || !flags.etcd.empty()) flags.backend = "process";
   if (flags.is_simulated()) return {};

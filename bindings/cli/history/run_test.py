@@ -63,7 +63,9 @@ class Run(unittest.TestCase):
 
     def test_an_empty_value_does_not_select_another_subject(self):
         for command in (["run", "--etcd="], ["run", "--etcd-endpoints="], ["conform", "--kubeconfig="],
-                        ["conform", "--context", " "], ["hunt", "kubernetes", "--replay="]):
+                        ["conform", "--context", " "], ["hunt", "kubernetes", "--replay="],
+                        ["conform", "--require-add-ons="], ["conform", "--tests="], ["run", "--nemesis="],
+                        ["audit", ".", "--upgrade-from="]):
             self.assertIn("must not be empty", self.kubeproof(2, *command).stderr)
         self.assertIn("warning: --id is empty", self.kubeproof(0, "conform", "--list", "--id=").stderr)
 
@@ -188,10 +190,26 @@ class Run(unittest.TestCase):
         for fault in ("kill:follower", "partition", "move-leader", "move-leader:one", "defrag:nonesuch"):
             self.assertIn("has no target", self.kubeproof(2, "run", "--members=1", "--nemesis", fault).stderr)
 
-    def test_options_of_a_fault_work_or_cause_a_warning(self):
-        done = self.kubeproof(0, "run", *SHORT, "--out=out",
-                              "--nemesis=delay:every=300ms:probability=0.5,compact:every=500ms:for=1s")
-        self.assertEqual(done.stderr, 'kubeproof run: warning: --nemesis: "for=1s" has no effect on compact\n')
+    def test_a_flag_that_would_change_the_check_is_never_ignored(self):
+        (self.directory / "empty.yaml").write_text("", encoding="utf-8")
+        for flag, command in (
+                ("--p99", ["audit", "empty.yaml", "--p99=1ms"]),
+                ("--tolerate", ["chaos", "audit", "--kubeconfig=none", "--tolerate=1s"]),
+                ("--ip-family", ["conform", "--kubeconfig=none", "--ip-family=dual"]),
+                ("--strict", ["conform", "--kubeconfig=none", "--quick", "--strict"]),
+                ("--duration", ["hunt", "kubernetes", "--rounds=1", "--duration=1h"]),
+                ("--workload", ["run", "--replay=none", "--workload=queue"]),
+                ("--backend sim", ["run", "--backend=sim", "--etcd=none"]),
+                ('"for=1s"', ["run", "--nemesis=compact:for=1s"])):
+            with self.subTest(command):
+                self.assertIn(flag + " cannot be used", self.kubeproof(2, *command).stderr)
+        self.assertIn("--only replicsaet matches no behaviour",
+                      self.kubeproof(2, "conform", "--backend=sim", "--only=gc/,replicsaet").stderr)
+        self.assertIn("warning: --slow has no effect",
+                      self.kubeproof(0, "conform", "--backend=sim", "--slow", "--list").stderr)
+
+    def test_options_of_a_fault_work(self):
+        self.kubeproof(0, "run", *SHORT, "--out=out", "--nemesis=delay:every=300ms:probability=0.5,compact:every=500ms")
         lines = (self.directory / "out/history.jsonl").read_text(encoding="utf-8").splitlines()
         begun = [json.loads(line) for line in lines[1:] if "start-delay" in line]
         self.assertEqual(begun[1]["value"]["probability"], 0.5)

@@ -60,10 +60,10 @@ Status CheckModes(const SearchFlags& wanted, const Flags& flags) {
   if (wanted.list) return flags.CheckMode({.name = "with --list", .uses = {"list"}});
   if (!wanted.replay.empty()) {
     return flags.CheckExceptions(
-        {.name = "with --replay", .ignores = {"duration", "rounds", "only", "no-faults", "skip-known"}});
+        {.name = "with --replay", .ignores = {"skip-known"}, .refuses = {"duration", "rounds", "only", "no-faults"}});
   }
   if (wanted.rounds == 0) return flags.CheckExceptions({.name = "if it is 0", .ignores = {"rounds"}});
-  return flags.CheckExceptions({.name = wanted.seeds > 0 ? "with --seeds" : "with --rounds", .ignores = {"duration"}});
+  return flags.CheckExceptions({.name = wanted.seeds > 0 ? "with --seeds" : "with --rounds", .refuses = {"duration"}});
 }
 
 Result<fixtures::StockOptions> StockOf(const std::string& flag, const std::string& name, bool real_containers) {

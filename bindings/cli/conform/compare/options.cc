@@ -67,16 +67,16 @@ Status CheckMode(const CompareOptions& options) {
   return {};
 }
 
-Status WarnOfIdleFlags(const Flags& parser, const CompareOptions& options) {
+Status RefuseIdleFlags(const Flags& parser, const CompareOptions& options) {
   if (options.phases == std::vector<std::string>{"controllers"} && parser.Given("field")) {
+    return parser.CheckExceptions({.name = "with --phases controllers", .refuses = {"field"}});
+  }
+  if (options.fields || !options.requests.empty()) {
     return parser.CheckExceptions(
-        {.name = "with --phases controllers", .ignores = {"field", "seed", "seeds", "steps"}});
+        {.name = options.fields ? "with --fields" : "with --requests", .refuses = {"seed", "seeds", "steps"}});
   }
-  if (options.fields) return parser.CheckExceptions({.name = "with --fields", .ignores = {"seed", "seeds", "steps"}});
-  if (!options.requests.empty()) {
-    return parser.CheckExceptions({.name = "with --requests", .ignores = {"seed", "seeds", "steps"}});
-  }
-  return options.only.empty() ? Status() : parser.CheckExceptions({.name = "with --only", .ignores = {"seeds"}});
+  if (options.only.empty() || options.seeds == 1) return Status::Ok();
+  return parser.CheckExceptions({.name = "with --only", .refuses = {"seeds"}});
 }
 
 // The documents of a manifest file, with a List replaced by its items.
@@ -187,7 +187,7 @@ Result<CompareOptions> ParseCompareOptions(int argc, char** argv) {
     return Invalid("--seeds and --steps must be at least 1, and --seed must not be negative");
   }
   if (Status status = CheckMode(options); !status.ok()) return status;
-  if (Status status = WarnOfIdleFlags(parser, options); !status.ok()) return status;
+  if (Status status = RefuseIdleFlags(parser, options); !status.ok()) return status;
   return options;
 }
 
