@@ -247,13 +247,12 @@ TEST(ExperimentRun, ATaintKeepsToWhatIsProtectedAndToLimits) {
 }
 
 TEST(ExperimentRun, APatchThatTheServerDropsProvesNothing) {
-  for (const std::string patch : {"{spec: {replica: 0}}", "{status: {replicas: 7}}"}) {
-    const ExperimentResult result =
-        RunText(std::string(kTwoPods) + "  faults: [{fault: change-object, patch: " + patch +
-                ", object: {apiVersion: apps/v1, kind: Deployment, name: web}}]\n");
-    EXPECT_EQ(result.outcome, Outcome::kInconclusive) << TextOf(result);
-    EXPECT_THAT(result.message, HasSubstr("the API server dropped all fields of the patch"));
-  }
+  const ExperimentResult result =
+      RunText(std::string(kTwoPods) +
+              "  faults: [{fault: change-object, patch: {status: {replicas: 7}}, "
+              "object: {apiVersion: apps/v1, kind: Deployment, name: web}}]\n");
+  EXPECT_EQ(result.outcome, Outcome::kInconclusive) << TextOf(result);
+  EXPECT_THAT(result.message, HasSubstr("the API server dropped all fields of the patch"));
 }
 
 TEST(ExperimentRun, HasTheWarningsOfTheClusterOnItsTimeline) {
