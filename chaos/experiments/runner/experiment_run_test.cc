@@ -247,10 +247,9 @@ TEST(ExperimentRun, ATaintKeepsToWhatIsProtectedAndToLimits) {
 }
 
 TEST(ExperimentRun, APatchThatTheServerDropsProvesNothing) {
-  const ExperimentResult result =
-      RunText(std::string(kTwoPods) +
-              "  faults: [{fault: change-object, patch: {status: {replicas: 7}}, "
-              "object: {apiVersion: apps/v1, kind: Deployment, name: web}}]\n");
+  const ExperimentResult result = RunText(std::string(kTwoPods) +
+                                          "  faults: [{fault: change-object, patch: {status: {replicas: 7}}, "
+                                          "object: {apiVersion: apps/v1, kind: Deployment, name: web}}]\n");
   EXPECT_EQ(result.outcome, Outcome::kInconclusive) << TextOf(result);
   EXPECT_THAT(result.message, HasSubstr("the API server dropped all fields of the patch"));
 }
