@@ -33,6 +33,12 @@ Ref RefOf(const api::Value& object) {
           std::string(metadata["namespace"].AsString("default"))};
 }
 
+std::string Describe(const Ref& ref, const client::ObjectRef& collection) {
+  return ref.kind + " " + ref.name + (collection.ns.empty() ? "" : " in the namespace " + collection.ns);
+}
+
+std::string NamespaceKey(const std::string& name) { return Describe({"v1", "Namespace", name}, {}); }
+
 // The simulator's clock would overflow with much more.
 void CheckDuration(Duration duration) {
   if (duration < Duration::zero() || duration > std::chrono::years(1)) {
@@ -87,6 +93,12 @@ client::ObjectRef Cluster::State::Resolve(const Ref& ref) {
   return object;
 }
 
+void Cluster::State::NoteObject(const Ref& ref) {
+  const client::ObjectRef collection = CollectionOf(ref);
+  seen.insert(Describe(ref, collection));
+  if (collection.resource.namespaced) seen.insert(NamespaceKey(ref.ns));
+}
+
 void Cluster::State::Apply(std::string_view yaml, const std::string& source) {
   kp::Result<std::vector<api::Value>> objects = kp::cli::ObjectsIn(yaml);
   if (!objects.ok()) throw Error(source + ": " + objects.status().message());
@@ -97,6 +109,7 @@ void Cluster::State::Apply(std::string_view yaml, const std::string& source) {
     const api::Value object = kp::cli::WithoutServerFields(written);
     const client::ObjectRef ref = Resolve(RefOf(object));
     Request(*cluster, [&](auto done) { fixtures::StartApply(cluster->client(), ref, object, done, write); });
+    NoteObject(RefOf(object));
   }
 }
 
@@ -108,9 +121,17 @@ Value Cluster::Get(const Ref& object) {
   const client::ObjectRef ref = state_->Resolve(object);
   fixtures::Cluster& cluster = *state_->cluster;
   try {
-    return ValueAccess::Wrap(Request(cluster, [&](auto done) { cluster.client().Get(ref, done); }));
+    const api::Value found = Request(cluster, [&](auto done) { cluster.client().Get(ref, done); });
+    state_->NoteObject(object);
+    ++state_->telling_reads;
+    return ValueAccess::Wrap(found);
   } catch (const ApiError& error) {
     if (error.code() != 404) throw;
+    if (const std::string description = Describe(object, ref); state_->seen.contains(description)) {
+      ++state_->telling_reads;
+    } else {
+      state_->unseen_object = description;
+    }
     return {};
   }
 }
@@ -125,14 +146,27 @@ std::vector<Value> Cluster::List(const Ref& kind, const std::string& label_selec
   std::vector<Value> objects;
   for (const api::Value& item : list["items"].items()) {
     objects.push_back(ValueAccess::Wrap(item.With("apiVersion", kind.api_version).With("kind", kind.kind)));
+    state_->NoteObject(RefOf(ValueAccess::Unwrap(objects.back())));
   }
+  // The server lists a namespace that does not exist like an empty one.
+  if (ref.resource.namespaced && !kind.ns.empty() && !state_->seen.contains(NamespaceKey(kind.ns))) {
+    try {
+      if (Get({"v1", "Namespace", kind.ns}).is_null()) throw ApiError(404, "there is no namespace " + kind.ns);
+    } catch (const ApiError& error) {
+      // A user who is confined to namespaces could not have listed a misspelled one.
+      if (error.code() != 403) throw;
+    }
+  }
+  ++state_->telling_reads;
   return objects;
 }
 
 Value Cluster::State::Create(const Value& object, const client::WriteOptions& write) {
   const api::Value& content = ValueAccess::Unwrap(object);
   const client::ObjectRef ref = CollectionOf(RefOf(content));
-  return ValueAccess::Wrap(Request(*cluster, [&](auto done) { cluster->client().Create(ref, content, write, done); }));
+  const api::Value created = Request(*cluster, [&](auto done) { cluster->client().Create(ref, content, write, done); });
+  if (!write.dry_run) NoteObject({content["apiVersion"].str(), content["kind"].str(), RefOf(created).name, ref.ns});
+  return ValueAccess::Wrap(created);
 }
 
 Value Cluster::Create(const Value& object) { return state_->Create(object, {.field_validation = "Strict"}); }
@@ -153,6 +187,7 @@ void Cluster::Delete(const Ref& object) {
   const client::ObjectRef ref = state_->Resolve(object);
   fixtures::Cluster& cluster = *state_->cluster;
   Request(cluster, [&](auto done) { cluster.client().Delete(ref, {}, done); });
+  state_->NoteObject(object);
 }
 
 Duration Cluster::Now() const { return state_->cluster->env().Now() - state_->start; }
@@ -167,7 +202,13 @@ void Cluster::WaitUntil(const std::string& what, const std::function<bool()>& co
   for (const Duration deadline = Now() + timeout;; RunFor(std::min(kPollInterval, deadline - Now()))) {
     std::string last_error;
     try {
-      if (condition()) return;
+      const uint64_t earlier_reads = state_->telling_reads;
+      state_->unseen_object.clear();
+      if (condition()) {
+        if (state_->unseen_object.empty() || state_->telling_reads > earlier_reads) return;
+        throw Error("NO VERDICT: nothing shows that the " + state_->unseen_object +
+                    " ever existed; check its name, or read it before it goes");
+      }
     } catch (const ApiError& error) {
       last_error = std::string("; the last request failed: ") + error.what();
     }

@@ -3,6 +3,7 @@
 
 #include <deque>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -29,6 +30,8 @@ struct Cluster::State {
   kp::client::ObjectRef Resolve(const Ref& ref);
   void Apply(std::string_view yaml, const std::string& source);
   Value Create(const Value& object, const kp::client::WriteOptions& write);
+  // Records that an object, and so its namespace, has existed.
+  void NoteObject(const Ref& ref);
 
   ClusterOptions options;
   std::shared_ptr<kp::chaos::BrokenApi> api;
@@ -38,6 +41,11 @@ struct Cluster::State {
   uint64_t steps = 0;
   kp::fixtures::Applier applier{*cluster};
   std::deque<InjectedFault> faults = {};
+  // The objects that the test has seen. The absence of any other object may be a misspelled name.
+  std::set<std::string> seen = {};
+  // Get and List update these for WaitUntil: an absent object that was never seen, and the number of all other reads.
+  std::string unseen_object = {};
+  uint64_t telling_reads = 0;
 };
 
 }  // namespace kubeproof

@@ -76,6 +76,27 @@ TEST(PublicCluster, ReportsTheConflictOfAStaleUpdate) {
   EXPECT_TRUE(cluster.Get(Settings()).is_null());
 }
 
+TEST(PublicCluster, WaitsOnlyForTheEndOfAnObjectThatExisted) {
+  Cluster cluster;
+  const auto wait_gone = [&](const Ref& ref) {
+    cluster.WaitUntil("its end", [&] { return cluster.Get(ref).is_null(); });
+  };
+  cluster.Apply(kSettings);
+  cluster.Delete(Settings());
+  EXPECT_NO_THROW(wait_gone(Settings()));
+  EXPECT_THAT(
+      [&] {
+        wait_gone({"v1", "ConfigMap", "setings"});
+      },
+      Refuses("ConfigMap setings in the namespace default"));
+}
+
+TEST(PublicCluster, ListsOnlyANamespaceThatExists) {
+  Cluster cluster;
+  EXPECT_TRUE(cluster.List({"v1", "Pod"}).empty());
+  EXPECT_THAT([&] { cluster.List({"v1", "Pod", "", "defualt"}); }, Refuses("there is no namespace defualt"));
+}
+
 TEST(PublicCluster, AppliesNamespacesAndDefinitionsFirst) {
   const std::string path = testing::TempDir() + "kubeproof-widgets-" + std::to_string(getpid()) + ".yaml";
   std::ofstream(path) << R"(

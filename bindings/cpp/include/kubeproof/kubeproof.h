@@ -144,6 +144,7 @@ class Cluster {
   // Returns null if the object does not exist.
   Value Get(const Ref& object);
   // Returns the objects of a kind in a namespace, or in all if `ns` is empty. The reference must not have a name.
+  // Fails with the code 404 for a namespace that the test has never seen and that does not exist.
   std::vector<Value> List(const Ref& kind, const std::string& label_selector = "");
   // The next two return the object as it was stored.
   Value Create(const Value& object);
@@ -159,6 +160,7 @@ class Cluster {
   // Waits until a CEL expression such as "self.status.readyReplicas == 3" is true, and returns the object.
   Value WaitFor(const Ref& object, const std::string& expression, Duration timeout = std::chrono::minutes(1));
   // Polls a condition, in which an ApiError counts as false. `what` completes "timed out waiting for ...".
+  // Throws an Error if the condition holds only because Get finds no object, and the test has never seen that object.
   void WaitUntil(const std::string& what, const std::function<bool()>& condition,
                  Duration timeout = std::chrono::minutes(1));
 
@@ -179,8 +181,8 @@ class Cluster {
 // A pass, a failure, or neither. There is no verdict if the test has shown nothing, so assert passed() or failed().
 class [[nodiscard]] Verdict {
  public:
-  bool passed() const { return passed_; }
-  bool failed() const { return failed_; }
+  [[nodiscard]] bool passed() const { return passed_; }
+  [[nodiscard]] bool failed() const { return failed_; }
   // One line that begins with PASS, FAIL or NO VERDICT.
   const std::string& line() const { return line_; }
   // Prints the line, and for a failure the operations that show it.
