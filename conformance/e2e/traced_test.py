@@ -17,6 +17,9 @@ from rootless_test import OfRoot, page  # noqa: E402
 
 program = ""
 SERVER = "echo hello > /tmp/index.html; echo began; exec httpd -f -p 80 -h /tmp"
+OLDER_KERNEL = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "fixtures", "older_kernel.py")
+# Without CAP_SYS_ADMIN, only a process that cannot gain privileges may filter its system calls.
+WITHOUT_TRACING = ["setpriv", "--no-new-privs", sys.executable, "-B", OLDER_KERNEL, "ptrace"]
 
 
 class Traced(unittest.TestCase):
@@ -37,6 +40,18 @@ class Traced(unittest.TestCase):
         self.assertTrue(wait_until(lambda: kubectl("logs", "client").endswith("hello\n"), 20), self.cluster.words())
         port = kubectl("get", "service", "web", "-o", "jsonpath={.spec.ports[0].nodePort}")
         self.assertTrue(wait_until(lambda: page(port) == "hello\n", 10), self.cluster.words())
+
+
+class WithoutTracing(unittest.TestCase):
+    def test_pods_are_simulated_only_on_request(self) -> None:
+        def up(*flags: str) -> subprocess.CompletedProcess[str]:
+            return subprocess.run([*WITHOUT_TRACING, program, "up", *flags, "--", "echo", "ran"], capture_output=True,
+                                  text=True, timeout=120, check=False)
+
+        refused = up()
+        self.assertEqual((refused.returncode, refused.stdout), (3, ""), refused.stderr)
+        self.assertIn("--runtime simulated", refused.stderr)
+        self.assertEqual(up("--runtime=simulated").stdout, "ran\n")
 
 
 def main() -> int:
