@@ -79,7 +79,7 @@ class Case(unittest.TestCase):
         self.assertRegex((path / "summary.md").read_text(), "^# kubeproof: (ABORTED|NO VERDICT)")
         self.assertIn("error", {element.tag for element in ElementTree.parse(path / "junit.xml").iter()})
         self.assertIn("the run ended early", (path / "report.html").read_text())
-        self.assertEqual([], [name for name in ("audit.json", "audit.sarif", "verdicts.json") if (path / name).exists()])
+        self.assertFalse({"audit.json", "audit.sarif", "verdicts.json"} & set(os.listdir(path)))
 
 
 class EarlierPass(Case):

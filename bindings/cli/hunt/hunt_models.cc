@@ -9,6 +9,7 @@
 #include <cstdio>
 #include <filesystem>
 
+#include "bindings/cli/commands.h"
 #include "bindings/cli/hunt/search_command.h"
 #include "conformance/engine/backend_host.h"
 #include "fixtures/user/files/whole_file.h"
@@ -54,11 +55,12 @@ Result<reports::RunRecord> RunConformInto(const std::string& directory, const Ar
   runtime::posix::PosixEnv env({.name = "models"});
   while (child.ok() && child->Running() && !search::IsInterrupted()) env.RunFor(20ms);
   if (child.ok() && child->Running()) child->Signal(SIGTERM);
-  if (child.ok()) child->Wait();
+  const int code = child.ok() ? child->Wait() : kEnvironment;
   const Result<std::string> output = ReadFile("/proc/self/fd/" + std::to_string(log));
   close(log);
   Result<reports::RunRecord> run = child.ok() ? ReadRun(directory) : child.status();
-  if (run.ok()) return run;
+  // A run that could not start has a report too.
+  if (run.ok() && !run->results.empty() && code != kUsage && code != kEnvironment) return run;
   return Status(Code::kUnavailable, "the models did not run: " + std::string(Trim(output.ok() ? *output : "")));
 }
 

@@ -192,9 +192,9 @@ def _run_by_command(source: dict[str, Any], flags: list[str]) -> dict[str, Any]:
         done = subprocess.run(chaos_command("run", source, scratch, flags), stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, text=True, check=False)
         results = Path(scratch, "report", "results.json")
-        if not results.exists():
-            raise Error(done.stdout.strip())
-        record: dict[str, Any] = json.loads(results.read_text(encoding="utf-8"))
+        record: dict[str, Any] = json.loads(results.read_text(encoding="utf-8")) if results.exists() else {}
+    if not record.get("results"):  # the experiment could not start
+        raise Error(done.stdout.strip())
     record["command"] = record["results"][0]["recipe"] = ""  # they name a file that no longer exists
     record["findings"] = [{**each, "replay": ""} for each in record["findings"]]
     return record

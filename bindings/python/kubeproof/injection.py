@@ -151,6 +151,7 @@ class RunnerInjection(Injection):
         """Returns the runner's output without its temporary report, and then the reasons of its verdict."""
         report = self._log.with_name("report")
         lines = [line for line in self._log.read_text("utf-8", "replace").splitlines() if str(report) not in line]
-        if (results := report / "results.json").exists():
-            lines.append("; ".join(json.loads(results.read_bytes())["verdict"]["reasons"]))
+        results = report / "results.json"
+        if results.exists() and (record := json.loads(results.read_bytes()))["results"]:
+            lines.append("; ".join(record["verdict"]["reasons"]))
         return "\n".join(lines).strip()

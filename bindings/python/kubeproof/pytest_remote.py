@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, Iterator, Optional, cast
 
@@ -64,7 +64,8 @@ class Remote:
         try:
             yield
         finally:
-            cluster._held.end_lease(mark, delete=not self.guests and not self._has_left_objects)
+            with suppress(Error):  # the test has closed its connection, so the Lease expires
+                cluster._held.end_lease(mark, delete=not self.guests and not self._has_left_objects)
 
     def _connect(self) -> tuple[Cluster, Survey]:
         if self._trouble:

@@ -150,11 +150,11 @@ def test_a_session_passes_if_all_of_its_findings_are_accepted(tmp_path, workers)
 
 def test_an_entry_that_accepts_everything_is_refused(tmp_path):
     code, output, results = session(tmp_path, [{"finding": "*"}])
-    assert code == pytest.ExitCode.USAGE_ERROR and "every finding" in output and results is None, output
+    assert code == pytest.ExitCode.USAGE_ERROR and "every finding" in output and not results["results"], output
 
 
 def test_an_expired_entry_accepts_nothing_and_a_wrong_file_is_refused(tmp_path):
     code, output, results = session(tmp_path, [{"finding": "invalid-history", "objetc": "a"}])
-    assert code == pytest.ExitCode.USAGE_ERROR and "objetc" in output and results is None, output
+    assert code == pytest.ExitCode.USAGE_ERROR and "objetc" in output and not results["results"], output
     code, output, _ = session(tmp_path, [{"finding": "invalid-history", "until": "2020-01-01"}], "-k", "asserts_the")
     assert code == 1 and "only until 2020-01-01" in output, output
