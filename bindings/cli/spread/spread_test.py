@@ -238,7 +238,7 @@ class Spread(OnFakeCluster):
                               ("--parallel=0", "expected 1 to 1000"), ("--shards=5", "expected 1 to 4"),
                               ("--pod-memory=2", "at least 128Mi"), ("--pod-image=a:1", "names no registry"),
                               ("--load=true", "need --pod-image"), ("--worlds=a", "cannot be used with --on"),
-                              ("--on=", "with --on KUBECONFIG"), (f"--seed={2**64 - 2}", "beyond 64 bits"),
+                              ("--on=", "--on must not be empty"), (f"--seed={2**64 - 2}", "beyond 64 bits"),
                               ("--nodes=-1", "--nodes: expected"), ("--out=/dev/null/a", "cannot write")):
             with self.subTest(flag):
                 self.assertIn(message, self.expect(2, *CONFORM, "--on=missing", flag))
