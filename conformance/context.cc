@@ -114,10 +114,12 @@ bool Context::IsLost(const ApiStatus& error) const {
 void Context::CheckAnswer(const ApiResult& result) {
   if (mark_.empty() || result.ok() || identity_client_) return;
   const ApiStatus& error = result.error();
-  if (client::IsUnreachable(error)) Inconclusive("the API server does not respond: " + error.message());
-  if (error.code() == 429 && error.retry_after_seconds() > 0) {
-    Inconclusive("the API server is overloaded: " + error.message());
-  }
+  // The request has been repeated for a minute, so this is no accident that another attempt would avoid.
+  const auto give_up = [&](const std::string& why) {
+    throw TestEnd{TestEnd::Kind::kInconclusive, why + error.message()};
+  };
+  if (client::IsUnreachable(error)) give_up("the API server does not respond: ");
+  if (error.code() == 429 && error.retry_after_seconds() > 0) give_up("the API server is overloaded: ");
 }
 
 // One request, one answer.

@@ -32,7 +32,9 @@ void Context::NotApplicable(const reports::Lack& lack) {
   throw TestEnd{TestEnd::Kind::kInapplicable, lack.message, lack.reason, lack.capability};
 }
 
-void Context::Inconclusive(std::string why) { throw TestEnd{TestEnd::Kind::kInconclusive, std::move(why)}; }
+void Context::Inconclusive(std::string why) {
+  throw TestEnd{TestEnd::Kind::kInconclusive, std::move(why), reports::Reason::kAccident};
+}
 
 void Context::Expect(bool holds, std::string_view what) {
   if (!holds) Fail("expected: " + std::string(what));

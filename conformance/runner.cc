@@ -84,19 +84,6 @@ TestEnd RunBody(const Job& job, const Disturbance& disturbance, Context& context
   return {TestEnd::Kind::kFailed, result.message};
 }
 
-// A failure is no verdict where something else may have caused it.
-void LookAround(const Job& job, Context& context, const TestEnd& failure, TestResult& result) {
-  if (!job.obstacle || result.outcome != Outcome::kFail) return;
-  try {
-    const std::optional<TestEnd> obstacle = job.obstacle(context, failure);
-    if (!obstacle) return;
-    result.outcome = obstacle->kind == TestEnd::Kind::kInapplicable ? Outcome::kNotApplicable : Outcome::kInconclusive;
-    result.reason = obstacle->reason;
-    reports::PutExcuse(result, obstacle->message + std::string(kMayBeWhy));
-  } catch (const TestEnd&) {  // who cannot look stays with the verdict
-  }
-}
-
 // Before the test's namespace is deleted.
 void Explain(Context& context, TestResult& result) {
   if (result.outcome != Outcome::kFail) return;
@@ -129,9 +116,9 @@ TestResult RunJob(const Job& job, fixtures::Cluster& cluster, const Disturbance&
   result.news = context.news();
   result.exploration = context.exploration();
   Explain(context, result);
-  LookAround(job, context, failure, result);
-  if (disturbance.end && !disturbance.end()) Fail(result, "the cluster did not recover after the last fault");
   Narrate(context, result);
+  if (job.on_end) job.on_end(context, result.outcome == Outcome::kPass ? nullptr : &failure);
+  if (disturbance.end && !disturbance.end()) Fail(result, "the cluster did not recover after the last fault");
   if (!disturbance.log) return result;
   for (reports::TimelineEntry& entry : disturbance.log()) {
     entry.at -= started.time_since_epoch();

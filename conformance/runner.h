@@ -28,9 +28,8 @@ struct Job {
   // Whether a message must have the words that a test knows. By default, only those of bundled components must.
   std::optional<bool> exact_messages = {};
   bool tolerates_contradictions = true;
-  // For a cluster that others use: what may have caused this failure of a test besides the cluster's behaviour, and the
-  // outcome that the test has instead.
-  std::function<std::optional<TestEnd>(Context&, const TestEnd& failure)> obstacle = {};
+  // It is called while the test's objects still exist, with null if the test has passed.
+  std::function<void(Context&, const TestEnd*)> on_end = {};
 };
 
 // Stands between an obstacle and the failure that it may have caused, in a result's message.

@@ -13,8 +13,9 @@ namespace {
 constexpr std::array<std::string_view, static_cast<size_t>(Reason::kRelayLost) + 1> kReasonNames = {
     "", "untested", "other-backend", "other-release", "capability", "no-image", "no-command", "policy",
     "policy-of-pods", "permission", "no-pods-by-policy", "no-pods-by-permission", "no-pods", "pod-security-level",
-    "fixed-pod-security-level", "exempt-user", "old-kubelet", "api-not-served", "timeout", "wrong-answer",
-    "foreign-writer", "unjudged-release", "expired", "setup-failed", "cluster-lost", "retried", "relay-lost"};
+    "fixed-pod-security-level", "exempt-user", "old-kubelet", "api-not-served", "inferred", "timeout",
+    "wrong-answer", "reproduced", "foreign-writer", "declared", "unexamined", "accident", "unjudged-release", "expired",
+    "setup-failed", "cluster-lost", "retried", "relay-lost"};
 // clang-format on
 static_assert(!kReasonNames.back().empty(), "a reason has no name");
 

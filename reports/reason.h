@@ -30,10 +30,15 @@ enum class Reason : unsigned char {
   kExemptUser,
   kOldKubelet,
   kApiNotServed,
+  kInferred,  // see Inferred
   // A test failed, or has no verdict.
   kTimeout,
-  kWrongAnswer,  // a timeout, although a server answered
-  kForeignWriter,
+  kWrongAnswer,    // a timeout, although a server answered
+  kReproduced,     // the reference fails in the same way in the surroundings of the cluster
+  kForeignWriter,  // the same, if another controller wins a race against the test
+  kDeclared,       // the user has declared the setting that TestResult::lacking names
+  kUnexamined,     // nothing has shown whether the cause is a bug; TestResult::lacking may name a suspected setting
+  kAccident,       // something happened during the test that need not happen again
   kUnjudgedRelease,
   kExpired,  // its entry in the list of expected failures
   kSetupFailed,
@@ -60,6 +65,12 @@ struct Lack {
   std::string message;
   std::string capability;
 };
+
+// The reason of a test whose observation is explained by a setting as well as by a bug. On a user's cluster, the run
+// has no verdict until the user declares `setting`, which is a short name such as "max-endpoints-per-slice".
+inline Lack Inferred(std::string setting, std::string observation) {
+  return {Reason::kInferred, std::move(observation), std::move(setting)};
+}
 
 // Sets the result's outcome to not applicable.
 void LeaveOut(TestResult& result, const Lack& lack);

@@ -9,7 +9,7 @@
           background: 8
           save: answers
         - {wait: true, expect: "answers.all(r, r.order > 0)"}
-        - {expect: "answers.all(r, r.status != 429)", otherwise: the API server is overloaded}
+        - {expect: "answers.all(r, r.status != 429)", inconclusive: the API server is overloaded}
         - {get: "ConfigMap/${item}", save: stored, has: {data.a: b}}
         - note: ${answers.map(r, r.status)}
           expect:
@@ -86,7 +86,8 @@
   then: A quota with two scopes, or with two requirements in its selector, applies only to the pods that match both.
   leaveAlone: [resources]
   steps:
-    - {create: Pod/a, dry: true, has: {status.qosClass: BestEffort}, otherwise: admission gives each pod resources}
+    - {create: Pod/a, dry: true, has: {status.qosClass: BestEffort},
+       otherwise: "the pod is not BestEffort, as when admission adds resources", setting: mutating-admission}
     - each: [{scopes: [Terminating, NotBestEffort]}]
       cites: "6f6727c72e"
       steps: &both

@@ -13,7 +13,7 @@
       let:
         builtin: self.items.filter(s, s.metadata.?labels[?'kube-aggregator.kubernetes.io/automanaged'].orValue('') == 'onstart')
       steps:
-        - {expect: "${builtin}.exists(s, s.metadata.name == 'v1.apps')", otherwise: the built-in APIs have no APIServices}
+        - {expect: "${builtin}.exists(s, s.metadata.name == 'v1.apps')"}
         - {expect: "${builtin}.all(s, !s.spec.version.contains('alpha'))", cites: "98100e1632"}
         - {expect: "${builtin}.all(s, !s.spec.version.contains('beta'))", cites: "eb93f738b2"}
 - id: documented/api-defaults/total-seats

@@ -173,7 +173,8 @@
 - id: documented/api-discovery/component-conditions
   then: The only condition of a component is whether it is healthy.
   steps:
-    - {request: GET /api/v1/componentstatuses, expect: "size(self.body.items) > 0", otherwise: the cluster reports no components}
+    - {request: GET /api/v1/componentstatuses, expect: "size(self.body.items) > 0",
+       otherwise: the cluster reports no components, setting: component-statuses}
     - request: GET /api/v1/componentstatuses
       expect: self.body.items.all(i, i.conditions.all(c, c.type == 'Healthy' && c.status in ['True', 'False', 'Unknown']))
       cites: "9bf89eb7e8 5916627796"

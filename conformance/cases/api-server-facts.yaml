@@ -119,7 +119,8 @@
   steps:
     - create: SubjectAccessReview
       with: {spec: {user: "system:node:${own}", groups: ["system:nodes"], resourceAttributes: {verb: list, resource: pods}}}
-      otherwise: the Node authorizer does not limit a node to its own pods
+      otherwise: a node is not limited to its own pods, as without the Node authorizer
+      setting: authorization-mode
       steps:
         - {has: {status.allowed: false}}
         - {with: {spec.resourceAttributes.fieldSelector.rawSelector: "spec.nodeName=${own}"}, has: {status.allowed: true}}

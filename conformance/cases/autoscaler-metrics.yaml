@@ -62,7 +62,8 @@
               expect: >
                 !has(row.metric.resource) || row.metric.resource.target.type != 'Utilization' ||
                 size(self.spec.containers) == 2 && !self.spec.?initContainers.orValue([]).exists(c, has(c.restartPolicy))
-              otherwise: admission adds containers, whose requests would change the utilization
+              otherwise: the pod has further containers, which admission may have added
+              setting: mutating-admission
             - &status
               patch: Pod/${row.name}-${item}/status
               body:

@@ -130,7 +130,8 @@
     - get: PersistentVolumeClaim/a
       wait: 30s
       has: {status.conditions.Unused.status: "True"}
-      otherwise: claims have no condition Unused
+      otherwise: the claim does not get the condition Unused
+      setting: feature-gate/PersistentVolumeClaimUnusedSinceTime
     - let: {before: "${self.status.conditions.filter(c, c.type == 'Unused')[0].lastTransitionTime}"}
     - {sleep: 3s}
     - {update: PersistentVolumeClaim/a, with: {metadata.labels.a: b}}

@@ -21,9 +21,12 @@
         spec.containers.c.securityContext.privileged: true
         spec.containers.c.volumeMounts: [{name: kubelet, mountPath: /var/lib/kubelet, mountPropagation: HostToContainer}]
         spec.containers.1: {name: d, image: test, args: [hold, "/cdi/${own}.json", "${description}"], volumeMounts: [{name: cdi, mountPath: /cdi}]}
-    - {get: Pod/plugin, wait: 90s, has: {status.conditions.Ready.status: "True"}, save: host, otherwise: no pod can mount these directories}
+    - {get: Pod/plugin, wait: 90s, has: {status.conditions.Ready.status: "True"}, save: host,
+       otherwise: "a pod that mounts /var/lib/kubelet and /var/run/cdi does not start, as with another --root-dir of the kubelet",
+       setting: root-dir}
     - exec: Pod/plugin
-      otherwise: the directory of the kubelet is not /var/lib/kubelet, or no pod can write a CDI file
+      otherwise: the CDI file or the pod's directory in /var/lib/kubelet is missing, as with another --root-dir of the kubelet
+      setting: root-dir
       has: {exitCode: 0}
       steps: [{run: [files, "/var/lib/kubelet/pods/${host.metadata.uid}"]}, {container: d, run: [cat, "/cdi/${own}.json"], wait: true}]
     - let:
@@ -52,13 +55,16 @@
           - {name: all, image: test, resources: {claims: [{name: x}]}}
           - {name: one, image: test, resources: {claims: [{name: x, request: one}]}}
           - {name: two, image: test, resources: {claims: [{name: x, request: two}]}}
-    - {get: Pod/a, wait: 90s, has: {status.conditions.Ready.status: "True"}, otherwise: the runtime does not read CDI files in /var/run/cdi}
+    - {get: Pod/a, wait: 90s, has: {status.conditions.Ready.status: "True"},
+       otherwise: "the pod with a device does not start, as with a runtime that does not read CDI files in /var/run/cdi",
+       setting: container-runtime/cdi}
     - let: {seen: []}
     - each: [all, one, two]
       steps:
         - {exec: Pod/a, container: "${item}", run: [env]}
         - let: {seen: "${seen + [self.output.findAll('DEVICE_(ONE|TWO)').sort()]}"}
-    - {expect: "seen != [[], [], []]", otherwise: the runtime ignores CDI devices}
+    - {expect: "seen != [[], [], []]",
+       otherwise: "the container lacks its devices, as with a runtime that ignores CDI", setting: container-runtime/cdi}
     - {expect: "seen == [['DEVICE_ONE', 'DEVICE_TWO'], ['DEVICE_ONE'], ['DEVICE_TWO']]", cites: "f3adb7d4f0 24a0cca29a"}
     - {delete: Pod/a}
     - {get: Pod/a, wait: 60s, status: 404}

@@ -242,6 +242,8 @@
     - forward: {pod: "${found.items[0].metadata.name}", in: kube-system, port: 10259, tls: true}
       as: {token: "${issued.status.token}"}
       steps:
-        - {request: GET /metrics, status: 403, otherwise: the port of the scheduler cannot be reached or every account may read its metrics}
+        - {request: GET /metrics, status: 403,
+           otherwise: "the scheduler does not answer 403, as when its port cannot be reached or every account may read its metrics",
+           setting: scheduler/metrics-access}
         - {each: [healthz, readyz, livez], request: "GET /${item}", wait: true, status: 200, cites: "62e45db9f4"}
         - {each: [configz, healthz/ping], request: "GET /${item}", status: 403, cites: "62e45db9f4"}

@@ -63,7 +63,8 @@
       accept: "*/*"
       wait: true
       status: 401
-      otherwise: the kubelet does not ask this client for credentials
+      otherwise: the kubelet does not answer 401, as when it accepts anonymous requests
+      setting: kubelet/anonymous-auth
     - {request: "GET /api/v1/namespaces/${ns}/services/https:a:/proxy/pods", accept: "*/*", wait: 60s, status: 401, cites: "b62663550c"}
 
 - id: documented/cluster-ports/from-a-container

@@ -15,7 +15,8 @@
     - let: {component: kube-scheduler, port: 10259}
     - &leader
       steps:
-        - {get: "Lease/${component}", in: kube-system, save: lease, otherwise: the component has no Lease in kube-system}
+        - {get: "Lease/${component}", in: kube-system, save: lease,
+           otherwise: the component has no Lease in kube-system, setting: leader-elect}
         - {list: Pod, in: kube-system, labels: "component=${component}", save: found}
         - let: {leaders: "${found.items.filter(p, lease.spec.holderIdentity.startsWith(p.spec.nodeName + '_'))}"}
           expect: size(leaders) == 1
@@ -24,6 +25,7 @@
           request: GET /healthz
           forward: ${target}
           otherwise: the usual port of the component cannot be reached
+          setting: secure-port
     - <<: &scrape {forward: "${target}", as: {token: "${token.status.token}"}, accept: text/plain, wait: 60s}
       steps:
         - {request: GET /metrics, metrics: {}}
@@ -41,7 +43,8 @@
       create: Pod/${item[0]}
       with: {spec.restartPolicy: "${item[2]}", spec.containers.c: {args: [exit, "${item[1]}"], resources: *resources}}
     - {get: Pod/a, wait: 90s, has: {status.phase: Running}, save: pod}
-    - {expect: "size(pod.spec.containers) == 1 && !has(pod.spec.initContainers)", otherwise: admission adds containers}
+    - {expect: "size(pod.spec.containers) == 1 && !has(pod.spec.initContainers)",
+       otherwise: "the pod has further containers, which admission may have added", setting: mutating-admission}
     - <<: *scrape
       request: GET /metrics/resources
       metrics:
@@ -135,6 +138,7 @@
       accept: "*/*"
       forward: &proxy {pod: "${proxies.items[0].metadata.name}", in: kube-system, port: 10249}
       otherwise: the usual port of kube-proxy cannot be reached
+      setting: metrics-bind-address
     - request: GET /metrics
       accept: text/plain
       metrics: {own: kubeproxy_sync_proxy_rules_last_timestamp_seconds}

@@ -270,7 +270,8 @@
     - list: Event
       wait: 90s
       expect: self.items.exists(e, e.reason == 'Evicted')
-      otherwise: the node does not enforce limits of ephemeral storage
+      otherwise: the pod is not evicted, as on a node that does not enforce limits of ephemeral storage
+      setting: local-storage-capacity-isolation
     - {exec: Pod/a, run: *ask, wait: true, has: {output: "202\na\n"}, cites: "085903fc9a"}
 - id: documented/container-hooks/hook-outlasts-the-grace-period
   then: A container whose preStop hook does not end is killed only after the grace period has ended.

@@ -28,7 +28,9 @@
         spec.containers:
           - {name: c, image: test, imagePullPolicy: Never}
           - {name: absent, image: "${missingImage}", imagePullPolicy: Never}
-    - {get: Pod/b, has: {spec.containers.c.imagePullPolicy: Never}, otherwise: admission replaces the pull policy}
+    - {get: Pod/b, has: {spec.containers.c.imagePullPolicy: Never},
+       otherwise: "the pod has another pull policy, as with the admission plugin AlwaysPullImages",
+       setting: admission-plugin/AlwaysPullImages}
     - get: Pod/b
       wait: 120s
       has: {status.containerStatuses.c.state.running: {}, status.containerStatuses.absent.state.waiting.reason: ErrImageNeverPull}
@@ -178,7 +180,8 @@
       run: [cat, /etc/resolv.conf]
       save: resolver
       expect: self.output.contains('search ' + ns + '.svc.')
-      otherwise: the search path does not begin with the pod's namespace
+      otherwise: the search path does not begin with the pod's namespace, as with a kubelet that has no cluster domain
+      setting: cluster-domain
     - exec: Pod/a
       run: [cat, /proc/sys/kernel/hostname]
       expect: self.output.trim() == 'h.s.' + resolver.output.find('search .*').split(' ')[1]

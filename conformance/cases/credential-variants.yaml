@@ -29,7 +29,8 @@
     - get: CertificateSigningRequest/${own}-dns
       wait: 60s
       expect: has(self.status.certificate)
-      otherwise: the cluster does not sign serving certificates of kubelets
+      otherwise: nothing signs the serving certificate of a kubelet, as when that signer is turned off
+      setting: controller/csrsigning
     - {get: "CertificateSigningRequest/${own}-address", wait: 60s, expect: has(self.status.certificate), cites: "953e7c0d94"}
     - get: CertificateSigningRequest/${own}-nameless
       wait: 60s

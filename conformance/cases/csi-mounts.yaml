@@ -15,11 +15,13 @@
             spec.volumes: [{name: kubelet, hostPath: {path: /var/lib/kubelet, type: Directory}}]
             spec.containers.c.securityContext: {privileged: true, runAsUser: 0}
             spec.containers.c.volumeMounts: [{name: kubelet, mountPath: /var/lib/kubelet, mountPropagation: HostToContainer}]
-        - {get: Pod/plugin, wait: 90s, has: {status.phase: Running}, save: host, otherwise: no pod can mount /var/lib/kubelet}
+        - {get: Pod/plugin, wait: 90s, has: {status.phase: Running}, save: host,
+           otherwise: "a pod that mounts /var/lib/kubelet does not run, as with another --root-dir of the kubelet", setting: root-dir}
         - exec: Pod/plugin
           run: [files, "/var/lib/kubelet/pods/${host.metadata.uid}"]
           has: {exitCode: 0}
-          otherwise: the directory of the kubelet is not /var/lib/kubelet
+          otherwise: /var/lib/kubelet lacks the pod's directory, as with another --root-dir of the kubelet
+          setting: root-dir
         - let:
             node: ${host.spec.nodeName}
             there: {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: ["${host.spec.nodeName}"]}]}]}
@@ -131,7 +133,7 @@
             requiredDuringSchedulingIgnoredDuringExecution: null
             preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: "${there.nodeSelectorTerms[0]}"}]
     - {get: Pod/a, wait: 60s, expect: "has(self.spec.nodeName)", save: first}
-    - {expect: "first.spec.nodeName == node", otherwise: the scheduler has preferred another node}
+    - {expect: "first.spec.nodeName == node", inconclusive: the scheduler has preferred another node}
     - {expect: "size(disk.NodePublishVolume) >= 4", wait: 60s}
     - get: Pod/a
       stays: 5s

@@ -15,11 +15,13 @@
             spec.volumes: [{name: kubelet, hostPath: {path: /var/lib/kubelet, type: Directory}}]
             spec.containers.c.securityContext: {privileged: true, runAsUser: 0}
             spec.containers.c.volumeMounts: [{name: kubelet, mountPath: /var/lib/kubelet, mountPropagation: HostToContainer}]
-        - {get: Pod/plugin, wait: 90s, has: {status.phase: Running}, save: host, otherwise: no pod can mount /var/lib/kubelet}
+        - {get: Pod/plugin, wait: 90s, has: {status.phase: Running}, save: host,
+           otherwise: "a pod that mounts /var/lib/kubelet does not run, as with another --root-dir of the kubelet", setting: root-dir}
         - exec: Pod/plugin
           run: [files, "/var/lib/kubelet/pods/${host.metadata.uid}"]
           has: {exitCode: 0}
-          otherwise: the directory of the kubelet is not /var/lib/kubelet
+          otherwise: /var/lib/kubelet lacks the pod's directory, as with another --root-dir of the kubelet
+          setting: root-dir
         - let:
             node: ${host.spec.nodeName}
             there: {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: ["${host.spec.nodeName}"]}]}]}
@@ -409,7 +411,9 @@
             - {spec.volumes.v: "${item.volume}"}
         - *running
     - {exec: Pod/plugin, run: [files, "${disk.NodePublishVolume[0].target_path}"], expect: "self.output.contains('  file')", wait: true}
-    - {get: Pod/control, wait: 240s, has: {status.reason: Evicted}, otherwise: the node does not enforce limits of ephemeral storage}
+    - {get: Pod/control, wait: 240s, has: {status.reason: Evicted},
+       otherwise: "the pod is not evicted, as on a node that does not enforce limits of ephemeral storage",
+       setting: local-storage-capacity-isolation}
     - {get: Pod/a, stays: 130s, has: {status.phase: Running}, cites: "687f7fae7d"}
 
 - id: documented/csi-node-calls/volume-limit

@@ -15,11 +15,13 @@
             spec.volumes: [{name: kubelet, hostPath: {path: /var/lib/kubelet, type: Directory}}]
             spec.containers.c.securityContext: {privileged: true, runAsUser: 0}
             spec.containers.c.volumeMounts: [{name: kubelet, mountPath: /var/lib/kubelet, mountPropagation: HostToContainer}]
-        - {get: Pod/plugin, wait: 90s, has: {status.phase: Running}, save: host, otherwise: no pod can mount /var/lib/kubelet}
+        - {get: Pod/plugin, wait: 90s, has: {status.phase: Running}, save: host,
+           otherwise: "a pod that mounts /var/lib/kubelet does not run, as with another --root-dir of the kubelet", setting: root-dir}
         - exec: Pod/plugin
           run: [files, "/var/lib/kubelet/pods/${host.metadata.uid}"]
           has: {exitCode: 0}
-          otherwise: the directory of the kubelet is not /var/lib/kubelet
+          otherwise: /var/lib/kubelet lacks the pod's directory, as with another --root-dir of the kubelet
+          setting: root-dir
         - let:
             node: ${host.spec.nodeName}
             there: {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: ["${host.spec.nodeName}"]}]}]}

@@ -99,7 +99,8 @@
       apiVersion: events.k8s.io/v1
       fields: regarding.name=a,reason=FailedScheduling
       expect: self.items.all(e, e.eventTime != null)
-      otherwise: the scheduler uses the older API of Events instead of events.k8s.io
+      otherwise: the event has no eventTime, as with a scheduler that uses the older API of Events
+      setting: scheduler/events-api
     - let: {event: "${self.items[0]}"}
       steps:
         - {expect: event.reportingController == pod.spec.schedulerName, cites: "aad2690667"}

@@ -77,7 +77,7 @@
         - &burst {request: "POST ${maps}?dryRun=All", headers: *user, body: *quick, background: 10, save: burst}
         - {sleep: 1s}
         - {request: GET /version, headers: {}}
-        - &early {expect: "holder.all(r, r.order == 0)", otherwise: the cluster is too slow to fill a queue in time}
+        - &early {expect: "holder.all(r, r.order == 0)", inconclusive: the cluster is too slow to fill a queue in time}
         - {wait: true, expect: "(holder + burst).all(r, r.order > 0)"}
         - note: the excess is rejected at once, and the rest is served after the slow requests
           expect:
@@ -242,7 +242,7 @@
     - {<<: *ready, cites: "67d326ed99"}
     - *fill
     - {request: "GET ${maps}/a", headers: *user, status: 429}
-    - {expect: "stream[0].order == 0", otherwise: the watch has ended early}
+    - {expect: "stream[0].order == 0", inconclusive: the watch has ended early}
 - id: documented/flow-control-queues/jail
   then: A level with queues, which neither has nor borrows seats, holds a request back.
   needs: [disruption]
@@ -310,7 +310,7 @@
         fair: apiserver_flowcontrol_seat_fair_frac
         limit: apiserver_flowcontrol_current_limit_seats{priority_level="${who}"}
       steps:
-        - {expect: self.metrics.fair >= 1.0, otherwise: the API server has no seats to spare}
+        - {expect: self.metrics.fair >= 1.0, inconclusive: the API server has no seats to spare}
         - {wait: 60s, expect: "size(self.samples.limit) == 1 && self.metrics.limit < double(seats)", cites: "1a910b22ac d777df68e2"}
     - {<<: *long, let: {}, background: "${seats * 5}", save: holder}
     - wait: 24s
@@ -349,7 +349,9 @@
     - <<: *rejections
       has: {types: {queued: gauge}, metrics.queued: 2.0, samples.rejected: [{labels: {reason: queue-full}, value: 3.0}]}
       cites: "e17a92e032 967be92ede e3b31881dc"
-    - {wait: 24s, expect: "burst.all(r, r.status == 429)", otherwise: the API server lets requests wait for longer than usual}
+    - {wait: 24s, expect: "burst.all(r, r.status == 429)",
+       otherwise: "queued requests are not rejected in time, as with a longer --request-timeout of the API server",
+       setting: request-timeout}
     - <<: *rejections
       has: {metrics: {queued: 0.0, rejected: 5.0}}
       expect: self.samples.rejected.exists(s, s.labels.reason == 'time-out' && s.value == 2.0)
@@ -429,7 +431,7 @@
               ${['waiting', 'running', 'seat'].map(k,
               100.0 * (second.metrics[k + 'Sum'] - first.metrics[k + 'Sum']) / (second.metrics[k + 'Count'] - first.metrics[k + 'Count']))}
           sleep: 0s
-    - &steady {expect: "holder[0].order == 0", otherwise: the metrics are too slow to be read twice in time}
+    - &steady {expect: "holder[0].order == 0", inconclusive: the metrics are too slow to be read twice in time}
     - expect: percent[0] == 0.0 && [percent[1], percent[2]].all(p, p * double(seats) > 99.0 && p * double(seats) < 101.0)
       cites: "4217bf7dcf d43d68cab3"
     - {<<: *long, let: {}, background: "${seats + 1}", save: burst}

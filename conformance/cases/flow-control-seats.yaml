@@ -26,7 +26,7 @@
     - {update: "PriorityLevelConfiguration/${own}", with: {spec.limited.nominalConcurrencyShares: 30}}
     - *divided
     - let: *read
-    - {expect: "levels.map(l, l.key) == known", otherwise: somebody else has added or removed a priority level}
+    - {expect: "levels.map(l, l.key) == known", inconclusive: somebody else has added or removed a priority level}
     - expect:
         - lists.range(size(levels)).all(i, (seats[i] > earlier[i]) == levels[i].key.contains(own))
         - seats.sum() - earlier.sum() < size(levels) && earlier.sum() - seats.sum() < size(levels)

@@ -86,7 +86,7 @@
                   ${costs + [{'seats': change.seats,
                   'extra': change.used / 1.0e9 * after.metrics.limit / change.seats - change.executed}]}
               expect: change.requests == 1.0 && after.metrics.limit == idle.metrics.limit
-              otherwise: somebody else has changed the priority levels
+              inconclusive: somebody else has changed the priority levels
     - {expect: "costs.slice(3, 6).all(c, c.extra > 0.002)", cites: "c3fa3ff771 1015afb51a"}
     - expect:
         - "[0, 1, 2].all(i, costs[i + 3].seats > costs[i].seats)"
@@ -140,7 +140,7 @@
     - <<: *scrape
       wait: 4s
       expect: self.metrics.queued == 3.0 && self.metrics.seats - before.metrics.seats == 2.0 * double(count)
-      otherwise: the writes did not take two seats each, or the cluster is too slow to fill a queue in time
+      inconclusive: the writes did not take two seats each, or the cluster is too slow to fill a queue in time
     - {<<: *scrape, has: {types.blocked: counter}, expect: self.metrics.blocked > 0.0, cites: "5ee5dc69fc"}
     - {<<: *scrape, wait: 25s, expect: self.metrics.demand == 2.0 * double(count), cites: "564b092d50"}
 
@@ -169,7 +169,7 @@
         - {<<: *write, body: *quick, background: 1, save: excess}
         - {sleep: 1s}
         - {request: GET /version, headers: {}}
-        - {expect: "holder.all(r, r.order == 0)", otherwise: the cluster is too slow to fill a level in time}
+        - {expect: "holder.all(r, r.order == 0)", inconclusive: the cluster is too slow to fill a level in time}
         - {wait: true, expect: "(holder + excess).all(r, r.order > 0)"}
         - {expect: "excess[0].status == item[1] && holder.exists(h, h.order < excess[0].order) == (item[1] == 201)", cites: "e9ce2ef6ea"}
         - {delete: "PriorityLevelConfiguration/${own}"}

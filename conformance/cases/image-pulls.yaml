@@ -31,7 +31,8 @@
     - &reached
       wait: 90s
       expect: size(r.requests) > 0
-      otherwise: the runtime does not pull over plain HTTP from a loopback address
+      otherwise: the registry at a loopback address gets no request, as with a runtime that refuses plain HTTP
+      setting: container-runtime/plain-http-registry
     - {<<: &ready {get: Pod/a, wait: 90s, has: {status.conditions.Ready.status: "True"}}, cites: "7db8f14e76"}
     - {get: "Node/${host.spec.nodeName}", save: node}
     - exec: Pod/a
@@ -205,7 +206,8 @@
         - &cached {spec.containers.c: {image: "${r.host}/private:1", imagePullPolicy: IfNotPresent}}
         - spec.imagePullSecrets: "${logins + [{'name': 'first'}]}"
       has: {spec.containers.c.imagePullPolicy: IfNotPresent}
-      otherwise: admission changes the pull policy
+      otherwise: the pod has another pull policy, as with the admission plugin AlwaysPullImages
+      setting: admission-plugin/AlwaysPullImages
     - *reached
     - *ready
     - let: {seen: "${size(r.requests)}"}

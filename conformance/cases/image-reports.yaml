@@ -36,7 +36,9 @@
         - spec: ${item[1]}
           spec.initContainers.1: {<<: *run, name: i, image: "${r.host}/${item[0]}-init:1", args: ["true"]}
           spec.containers.c.image: ${r.host}/${item[0]}-main:1
-    - &reached {wait: 90s, expect: size(r.requests) > 0, otherwise: the runtime does not pull over plain HTTP from a loopback address}
+    - &reached {wait: 90s, expect: size(r.requests) > 0,
+       otherwise: "the registry at a loopback address gets no request, as with a runtime that refuses plain HTTP",
+       setting: container-runtime/plain-http-registry}
     - steps:
         - each: [direct]
           cites: "d1499b9568 905f15ff36"
@@ -88,7 +90,8 @@
               ephemeralContainers:
                 - {<<: *run, name: "${item[0]}", image: "${r.host}/a:moving", imagePullPolicy: "${item[1]}", args: [cat, /image]}
           has: {"spec.ephemeralContainers.${item[0]}.imagePullPolicy": "${item[1]}"}
-          otherwise: admission changes the pull policy
+          otherwise: the pod has another pull policy, as with the admission plugin AlwaysPullImages
+          setting: admission-plugin/AlwaysPullImages
         - {get: Pod/a, wait: 90s, has: {"status.ephemeralContainerStatuses.${item[0]}.state.terminated.exitCode": 0}, save: pod}
         - {logs: Pod/a, container: "${item[0]}", wait: true, has: {text: "${item[2]}\n"}, cites: "f89123276d"}
     - let:
@@ -121,8 +124,10 @@
             spec.nodeName: ${host.spec.nodeName}
             spec.volumes: [{name: v, hostPath: {path: "${flags.text.find('(?m)^config[:= ].*').find('/.*')}", type: File}}]
             spec.containers.c.volumeMounts: [{name: v, mountPath: /v, readOnly: true}]
-        - {get: Pod/reader, wait: 60s, has: {status.phase: Running}, otherwise: no pod can mount the kubelet's configuration}
-        - {exec: Pod/reader, run: [cat, /v], expect: "self.output.contains('KubeletConfiguration')", otherwise: no pod can read that file}
+        - {get: Pod/reader, wait: 60s, has: {status.phase: Running},
+           otherwise: a pod that mounts the kubelet's configuration does not run, setting: node/host-path-access}
+        - {exec: Pod/reader, run: [cat, /v], expect: "self.output.contains('KubeletConfiguration')",
+           otherwise: a pod cannot read the kubelet's configuration, setting: node/host-path-access}
         - let: {settings: "${self.output}"}
     - expect: "!settings.contains('ImagePulls') && flags.text.matches('(?m)^serialize-image-pulls[:= ]+true')"
       otherwise: the kubelet is configured for parallel pulls

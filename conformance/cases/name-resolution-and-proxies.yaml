@@ -14,8 +14,10 @@
         spec.nodeName: ${pod.spec.nodeName}
         spec.volumes: [{name: v, hostPath: {path: "${kubelet.body.kubeletconfig.resolvConf}", type: File}}]
         spec.containers.c.volumeMounts: [{name: v, mountPath: /file, readOnly: true}]
-    - {get: Pod/node, wait: 60s, has: {status.phase: Running}, otherwise: no pod can mount the resolver file}
-    - {exec: Pod/node, run: [cat, /file], has: {exitCode: 0}, save: file, otherwise: no pod can read the resolver file}
+    - {get: Pod/node, wait: 60s, has: {status.phase: Running},
+       otherwise: a pod that mounts the resolver file does not run, setting: node/host-path-access}
+    - {exec: Pod/node, run: [cat, /file], has: {exitCode: 0}, save: file,
+       otherwise: a pod cannot read the resolver file, setting: node/host-path-access}
     - {exec: Pod/a, run: [cat, /etc/resolv.conf], has: {exitCode: 0}, save: own_file}
     - each: [nameserver, search, options]
       steps:
@@ -56,7 +58,8 @@
     - exec: Pod/a
       run: [get, "127.0.0.1:10249/metrics"]
       steps:
-        - {expect: "self.output.contains('proxy_livez_total{code=\"200\"}')", otherwise: no kube-proxy shows its metrics}
+        - {expect: "self.output.contains('proxy_livez_total{code=\"200\"}')",
+           otherwise: port 10249 of the node does not show the metric of kube-proxy, setting: metrics-bind-address}
         - {expect: "!self.output.contains('proxy_livez_total{code=\"503\"}')"}
 
 - id: documented/name-resolution-and-proxies/extension-server-over-https

@@ -23,9 +23,9 @@
         - {wait: true, expect: "size(${names}) > item || creation[0].order > 0"}
         - if: creation[0].order == 0
           create: ConfigMap/${hook.reviews.filter(r, !r.request.dryRun)[item].request.object.metadata.name}
-          otherwise: the cluster is too slow to take a name in time
+          inconclusive: the cluster is too slow to take a name in time
     - {wait: true, expect: "creation[0].order > 0"}
-    - {expect: "creation[0].status != 504", otherwise: the cluster is too slow for eight attempts}
+    - {expect: "creation[0].status != 504", inconclusive: the cluster is too slow for eight attempts}
     - {expect: "creation[0].status == 409", cites: "a7dc77aae9"}
     - {expect: "creation[0].status == 409 && size(${names}.distinct()) == 8", cites: "6cf79367fa"}
 - id: documented/names-and-heartbeats/renewal-time
@@ -58,9 +58,11 @@
 - id: documented/names-and-heartbeats/acquisition-time
   then: The Lease of the scheduler keeps the time at which its holder got it, while the holder renews it.
   steps:
-    - &lease {get: Lease/kube-scheduler, in: kube-system, save: first, otherwise: the scheduler has no Lease in kube-system}
-    - {<<: *lease, save: later, wait: true, expect: self.spec.renewTime != first.spec.renewTime, otherwise: nobody renews the Lease}
-    - {expect: later.spec.holderIdentity == first.spec.holderIdentity, otherwise: the leader has changed}
+    - &lease {get: Lease/kube-scheduler, in: kube-system, save: first,
+       otherwise: the scheduler has no Lease in kube-system, setting: leader-elect}
+    - {<<: *lease, save: later, wait: true, expect: self.spec.renewTime != first.spec.renewTime,
+       otherwise: nobody renews the Lease, setting: leader-elect}
+    - {expect: later.spec.holderIdentity == first.spec.holderIdentity, inconclusive: the leader has changed}
     - let: {age: "${(timestamp(later.spec.acquireTime) - timestamp(later.metadata.creationTimestamp)).getSeconds()}"}
       expect:
         - later.spec.acquireTime == first.spec.acquireTime && timestamp(later.spec.acquireTime) < timestamp(later.spec.renewTime)

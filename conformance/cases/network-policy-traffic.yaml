@@ -121,7 +121,8 @@
     - {<<: *to-db, each: [client], has: *fails, cites: "903691723a d72bf84501"}
     - {<<: *from-db, each: [client], has: *fails, cites: "903691723a 6fcdc5309b"}
     - {update: NetworkPolicy/a, with: {spec.ingress.0.from.0.ipBlock.cidr: "${all}", spec.egress.0.to.0.ipBlock.cidr: "${all}"}}
-    - otherwise: the network plugin does not apply an ipBlock to the addresses of pods
+    - otherwise: the traffic stays blocked, as with a network plugin that does not apply an ipBlock to pods
+      setting: network-plugin/ipBlock-for-pods
       steps: [*to-db, *from-db]
     - {update: NetworkPolicy/a, with: {spec.ingress.0.from.0.ipBlock.except: ["${single}"], spec.egress.0.to.0.ipBlock.cidr: "${single}"}}
     - {<<: *to-db, each: [client], has: *fails, cites: "903691723a d72bf84501 c19a0643a5"}
@@ -132,7 +133,9 @@
     - {update: NetworkPolicy/a, with: {spec.egress.0.ports.0.port: 8081}}
     - {<<: *from-db, each: [client], has: *fails, cites: "6fcdc5309b"}
     - {update: NetworkPolicy/a, with: {spec.egress.0.ports.0: {port: 8000, endPort: 9000}}}
-    - {<<: *from-db, each: [client], otherwise: the network plugin does not support endPort}
+    - {<<: *from-db, each: [client],
+       otherwise: "a port within the range stays blocked, as with a network plugin that does not support endPort",
+       setting: network-plugin/endPort}
     - {<<: *from-db, each: [other], has: *fails, cites: "0382584a6e"}
     - each: [[8081, 9000, 1], [8080, 9000, 0], [8000, 8079, 1], [8000, 8080, 0]]
       steps:
@@ -201,7 +204,9 @@
     - {<<: *to-db, each: [selected, neighbour, client]}
     - {create: NetworkPolicy/in, with: {spec: {podSelector: *databases, policyTypes: [Ingress]}}}
     - {<<: *to-db, each: [client], has: *fails}
-    - {<<: *to-db, each: [neighbour], has: *fails, otherwise: the network plugin allows the traffic of all nodes}
+    - {<<: *to-db, each: [neighbour], has: *fails,
+       otherwise: "another node reaches the isolated pod, as with a network plugin that allows the traffic of all nodes",
+       setting: network-plugin/traffic-of-nodes}
     - {update: NetworkPolicy/in, with: {spec.ingress: [{from: [{podSelector: *clients}]}]}}
     - {<<: *to-db, each: [client]}
     - {<<: *to-db, each: [neighbour], has: *fails, cites: &either "3a79daf783 2b57bd9965 275e526a2f d7c24dd11a"}

@@ -35,7 +35,9 @@
             timeoutSeconds: 2
             namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: "${ns}"}}
             rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [podtemplates]}]
-    - {create: PodTemplate/a, dry: true, wait: true, expect: size(kubelet.requests) > 0, otherwise: the API server has no route to cluster IPs}
+    - {create: PodTemplate/a, dry: true, wait: true, expect: size(kubelet.requests) > 0,
+       otherwise: "the webhook is not called, as when the API server has no route to cluster IPs",
+       setting: control-plane/route-to-cluster-ips}
     - {delete: "ValidatingWebhookConfiguration/${own}"}
     - {logs: Pod/a, container: c, wait: true, expect: self.text.contains(own), cites: "be58d56b14"}
 
@@ -49,7 +51,8 @@
       with:
         spec.hostNetwork: true
         spec.containers.c: {args: [http, "--port=${port}"], readinessProbe: {httpGet: {path: /readyz, port: "${port}"}, periodSeconds: 1}}
-    - {get: Pod/host, wait: 60s, has: {status.conditions.Ready.status: "True"}, save: host, otherwise: the node's port is in use}
+    - {get: Pod/host, wait: 60s, has: {status.conditions.Ready.status: "True"}, save: host,
+       inconclusive: "the pod on the node's network is not ready, perhaps because its port is in use"}
     - {create: "Service/${own}", with: {spec: {clusterIP: None, selector: {app: a}, publishNotReadyAddresses: true}}}
     - create: Pod/a
       with:

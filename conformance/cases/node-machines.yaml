@@ -135,7 +135,9 @@
         - {list: Node, fields: "metadata.name=${own}-silent", note: a cloud's controller may delete the node}
         - if: self.items.all(node, node.status.conditions.exists(c, c.type == 'Ready' && c.status == 'Unknown'))
           let: {silences: "${silences + 1}"}
-    - {expect: silences == 4, otherwise: the control plane waits longer than five minutes for a heartbeat}
+    - {expect: silences == 4,
+       otherwise: "a silent node is not marked within five minutes, as with a longer --node-monitor-grace-period",
+       setting: node-monitor-grace-period}
 
 - id: documented/node-machines/fifty-seconds-of-grace
   then: A silent node is still ready after 47 seconds.
@@ -365,7 +367,8 @@
       note: each container removes its manifest when it ends
       wait: true
       with: {spec: {nodeName: "${pod.spec.nodeName}", terminationGracePeriodSeconds: 30, volumes: "${volumes}", containers: "${writers}"}}
-    - {get: Pod/writer, wait: 60s, has: {status.conditions.Ready.status: "True"}, otherwise: a pod cannot write into the directory}
+    - {get: Pod/writer, wait: 60s, has: {status.conditions.Ready.status: "True"},
+       otherwise: a pod that writes into the directory of static pods does not become ready, setting: node/host-path-access}
     - request: GET ${kubelet}/containerLogs/${item}/${name}/c
       accept: "*/*"
       wait: 90s

@@ -58,7 +58,8 @@
       labels: kubeproof.test/case=${own}
       wait: 120s
       expect: size(self.items) == 8 && self.items.all(n, n.status.conditions.exists(c, c.type == 'Ready' && c.status == 'Unknown'))
-      otherwise: a cloud's controller deletes the nodes
+      otherwise: the test's Nodes are not all marked as unknown, as when a cloud's controller deletes them
+      setting: controller/cloud-node-lifecycle
       save: lost
     - let: {times: "${lost.items.map(n, int(timestamp(n.status.conditions.filter(c, c.type == 'Ready')[0].lastTransitionTime))).sort()}"}
     - let: {gaps: "${lists.range(7).map(i, times[i + 1] - times[i])}"}

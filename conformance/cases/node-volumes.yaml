@@ -32,7 +32,8 @@
       get: Pod/observer
       wait: 60s
       has: {status.containerStatuses.c.ready: true}
-      otherwise: the kubelet's directory is not /var/lib/kubelet
+      otherwise: a pod that mounts /var/lib/kubelet does not run, as with another --root-dir of the kubelet
+      setting: root-dir
     - each: [a, b]
       let: {at: "/${item}/volumes/kubernetes.io~"}
       exec: Pod/observer
@@ -248,7 +249,8 @@
       run: [cat, /proc/1/mountinfo]
       let: {mount: "local-volume/${own}-field [^ ]+"}
       expect: self.output.matches(mount)
-      otherwise: a pod cannot see the mounts of its kubelet
+      otherwise: a pod does not see the mounts of its kubelet
+      setting: node/host-path-access
     - exec: Pod/observer
       run: [cat, /proc/1/mountinfo]
       expect: sets.contains(self.output.find(mount).split(' ')[1].split(','), ['ro', 'noexec'])
@@ -307,7 +309,8 @@
       steps:
         - create: Pod/git
           with: {spec.volumes: [{name: v, gitRepo: {repository: "/tmp/${own}"}}]}
-          otherwise: admission rejects gitRepo volumes
+          otherwise: a pod with a gitRepo volume is rejected, as by an admission policy
+          setting: validating-admission
         - {create: Pod/b, with: {spec.volumes: [{name: v, emptyDir: {}}]}}
     - *mounted
     - {get: Pod/git, stays: 5s, expect: "self.status.phase in ['Pending', 'Failed']", cites: "5178cf942d"}
@@ -362,8 +365,10 @@
           ${kinds.map(k, {'name': k, 'image': 'test', 'volumeMounts': [{'name': 'v', 'mountPath': '/v'}],
           'args': ['hold', '/v/' + own + '-' + k + '.yaml', manifest.replace('NAME', k)
           .replace('PART0', kinds[k][0]).replace('PART1', kinds[k][1]).replace('PART2', kinds[k][2])]})}
-    - {get: Pod/b, wait: 90s, has: {status.conditions.Ready.status: "True"}, otherwise: a pod cannot write to the directory for static pods}
-    - {exec: Pod/a, run: [cat, /v/control], wait: 90s, has: {output: "runs\n"}, otherwise: the node runs no static pod from that directory}
+    - {get: Pod/b, wait: 90s, has: {status.conditions.Ready.status: "True"},
+       otherwise: a pod that writes into the directory of static pods does not become ready, setting: node/host-path-access}
+    - {exec: Pod/a, run: [cat, /v/control], wait: 90s, has: {output: "runs\n"},
+       otherwise: the node runs no static pod from that directory, setting: kubelet/static-pods}
     - exec: Pod/a
       run: [files, "/v/${item}"]
       has: {output: "/v/${item}: none\n"}
@@ -415,7 +420,8 @@
             volumeMounts: [{name: v, mountPath: /v}]
           - {<<: *half, name: d}
       expect: size(self.spec.containers) == 2 && !has(self.spec.initContainers)
-      otherwise: admission adds containers
+      otherwise: the pod has further containers, which admission may have added
+      setting: mutating-admission
     - {create: ResourceQuota/a, from: {spec: {hard: {requests.ephemeral-storage: 1Ti, limits.ephemeral-storage: 1Ti}}}}
     - get: ResourceQuota/a
       wait: 60s

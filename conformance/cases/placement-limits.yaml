@@ -13,7 +13,8 @@
     - create: Pod/dry
       dry: true
       expect: "self.spec.?tolerations.orValue([]).all(t, has(t.key))"
-      otherwise: admission lets pods tolerate all taints
+      otherwise: the pod tolerates all taints, as when admission adds such a toleration
+      setting: mutating-admission
     - note: no check may fail before the taint is removed; the label comes with it, so a scheduler that sees one knows the other
       update: Node/${node.metadata.name}
       with:

@@ -24,7 +24,7 @@
       body: {spec: {taints: [*own, {key: kubeproof.test/leave, effect: NoExecute}]}}
     - {get: Pod/witness, wait: true, expect: "has(self.metadata.deletionTimestamp)", note: the controller has seen the taint}
     - {patch: "Node/${own}-removed", body: {spec: {taints: [*own]}}}
-    - {expect: "timestamp(now) - timestamp(began) < duration('8s')", otherwise: the cluster was too slow to remove the taint in time}
+    - {expect: "timestamp(now) - timestamp(began) < duration('8s')", inconclusive: the cluster was too slow to remove the taint in time}
     - cites: "aca59313a1 c7e92670bb 02cd918ac6"
       steps:
         - {get: Pod/kept, wait: 30s, expect: "has(self.metadata.deletionTimestamp)"}
@@ -84,7 +84,8 @@
             spec.containers: [{name: c, image: test, resources: "${small}"}, {name: d, image: test, resources: "${medium}"}]
             spec.initContainers: ${lists[item.init]}
         - expect: "size(pod.spec.containers) == 2 && size(pod.spec.?initContainers.orValue([])) == size(lists[item.init])"
-          otherwise: admission adds containers
+          otherwise: the pod has further containers, which admission may have added
+          setting: mutating-admission
         - get: ResourceQuota/a
           wait: true
           has: {status.used: "${item.used}"}

@@ -96,7 +96,8 @@
       with:
         spec: {nodeName: "${a.spec.nodeName}", volumes: [{name: v, hostPath: {path: "${config.body.kubeletconfig.resolvConf}", type: File}}]}
         spec.containers.c.volumeMounts: [{name: v, mountPath: /v, readOnly: true}]
-    - {get: Pod/b, wait: 60s, has: *ready, otherwise: a pod cannot mount that file}
+    - {get: Pod/b, wait: 60s, has: *ready,
+       otherwise: a pod that mounts the resolver file does not become ready, setting: node/host-path-access}
     - let: {listed: "output.findAll(r'(?m)^nameserver\\s+\\S+').map(l, l.substring(10).trim()).distinct()"}
     - {exec: Pod/b, run: [cat, /v], save: node, expect: "size(self.${listed}) <= 3", otherwise: the file has more servers than a pod gets}
     - exec: Pod/a

@@ -54,7 +54,8 @@
       accept: "*/*"
       steps:
         - {each: [logs/pods/, stats/summary], wait: true, expect: "self.text.contains(pod.metadata.uid)",
-           otherwise: the kubelet does not serve its logs}
+           otherwise: "the kubelet's logs or statistics do not show the pod, as when these endpoints are turned off",
+           setting: kubelet/logs-and-statistics}
         - {create: Pod/a/eviction, from: {apiVersion: policy/v1, kind: Eviction, metadata: {name: a}}}
         - {get: Pod/a, wait: 60s, status: 404, cites: "d563242285"}
         - {each: [logs/pods/, stats/summary], wait: 240s, expect: "!self.text.contains(pod.metadata.uid)", cites: "2931081a1f"}

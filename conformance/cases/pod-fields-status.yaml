@@ -182,11 +182,15 @@
       let: {pulling: {name: always, image: "${r.host}/${own}:a", imagePullPolicy: Always, command: [/none]}}
       create: Pod/first
       with: &near {spec: {nodeName: "${host.spec.nodeName}", restartPolicy: Never}, spec.containers.1: "${pulling}"}
-    - {wait: 90s, expect: "size(r.requests) > 0", otherwise: the runtime does not pull over plain HTTP from a loopback address}
+    - {wait: 90s, expect: "size(r.requests) > 0",
+       otherwise: "the registry at a loopback address gets no request, as with a runtime that refuses plain HTTP",
+       setting: container-runtime/plain-http-registry}
     - {get: Pod/first, wait: 90s, expect: &created "self.status.containerStatuses.all(s, has(s.containerID))"}
     - {let: {down: true}, create: Pod/a, with: *near}
     - {create: Pod/b, with: [*near, {spec.containers.1.imagePullPolicy: IfNotPresent}]}
-    - {get: Pod/b, wait: 90s, expect: *created, otherwise: the node pulls or verifies every image}
+    - {get: Pod/b, wait: 90s, expect: *created,
+       otherwise: "a pod does not start from the cached image, as on a node that pulls or verifies every image",
+       setting: image-pull-credentials-verification-policy}
     - {update: Pod/b/ephemeralcontainers, with: {spec.ephemeralContainers: ["${pulling}"], spec.ephemeralContainers.0.name: debug}}
     - wait: 90s
       stays: 2s

@@ -46,7 +46,8 @@
         spec.resources.requests.memory: ${string(3 * percent)}
         spec.containers.1: {name: d, image: test, resources: {requests: {memory: "${string(percent)}"}}}
       expect: "size(self.spec.containers) == 2 && !self.spec.containers[0].resources.?requests.?memory.hasValue()"
-      otherwise: admission has changed the pod's containers
+      otherwise: the pod has further containers or requests, which admission may have added
+      setting: mutating-admission
     - {get: Pod/b, wait: 60s, expect: "self.status.phase != 'Pending'"}
     - {get: Pod/b, expect: "self.status.?reason.orValue('') != 'OutOfmemory'", otherwise: the node has too little free memory}
     - {get: Pod/b, wait: 60s, has: {status.conditions.Ready.status: "True"}}
@@ -70,7 +71,8 @@
           resources: {limits: {cpu: 250m, memory: 128Mi}}
           volumeMounts: [{name: v, mountPath: /v}]
     - *ready
-    - {expect: "size(pod.spec.containers) == 1 && !has(pod.spec.initContainers)", otherwise: admission has added containers}
+    - {expect: "size(pod.spec.containers) == 1 && !has(pod.spec.initContainers)",
+       otherwise: "the pod has further containers, which admission may have added", setting: mutating-admission}
     - &filled
       exec: Pod/a
       run: [files, /sys/fs/cgroup/memory.stat, /sys/fs/cgroup/memory/memory.stat]
@@ -120,7 +122,8 @@
           cites: "5faa9a706d"
           save: node
         - expect: quantity(node.status.capacity['hugepages-' + item[1]]).asInteger() == int(pages.output.trim()) * item[0] * 1024
-          otherwise: the pages have changed since the kubelet started
+          otherwise: the node reports other huge pages than its kernel, as when they have changed since the kubelet started
+          setting: node/huge-pages-changed
 
 - id: documented/pod-resource-use/huge-page-volumes
   then: A volume must name its size of huge pages if its pod requests several sizes.
@@ -174,7 +177,8 @@
         - {create: Pod/high, with: {spec.priorityClassName: "${own}-2"}}
         - {create: Pod/sure, with: {spec.containers.c.resources: {requests: {cpu: 100m}, limits: {cpu: 100m, memory: 32Mi}}}}
     - {each: [holder, high, sure], get: "Pod/${item}", wait: 60s, has: {status.phase: Running}, otherwise: the node has too little free CPU}
-    - {get: Pod/sure, has: {status.qosClass: Guaranteed}, otherwise: admission has added containers}
+    - {get: Pod/sure, has: {status.qosClass: Guaranteed},
+       otherwise: "the pod is not Guaranteed, as when admission adds containers", setting: mutating-admission}
     - each:
         - [high, {requests: {cpu: "${string(all - 1)}m"}}]
         - [high, {requests: {cpu: "${string(all - 2)}m"}}]
@@ -186,7 +190,8 @@
           wait: 60s
           has: {status.conditions.PodResizePending.observedGeneration: "${resized.metadata.generation}"}
           cites: "00e7ccf564"
-        - {get: "Pod/${item[0]}", has: {status.conditions.PodResizePending.reason: Deferred}, otherwise: the node cannot resize such pods}
+        - {get: "Pod/${item[0]}", has: {status.conditions.PodResizePending.reason: Deferred},
+           otherwise: "the resize is not deferred, as on a node whose static CPU policy forbids it", setting: cpu-manager-policy}
         - get: Pod/${item[0]}
           expect: self.status.conditions.exists(c, c.type == 'PodResizePending' && c.message.matches('(?i)cpu'))
           cites: "71f9f92d02"
@@ -212,12 +217,15 @@
         spec.containers.c.resources.requests.cpu: 10m
         spec.containers.c.resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]
     - *ready
-    - {expect: "!pod.spec.containers.exists(c, c.resources.?limits.?cpu.hasValue())", otherwise: admission has added a CPU limit}
+    - {expect: "!pod.spec.containers.exists(c, c.resources.?limits.?cpu.hasValue())",
+       otherwise: "the pod has a CPU limit, which admission may have added", setting: mutating-admission}
     - update: Pod/a/resize
       with: {spec.containers.c.resources.requests.cpu: "8000"}
       steps:
-        - {if: release >= 36, status: 403, otherwise: admission does not check resizes}
-        - {if: release < 36, otherwise: admission has rejected the resize}
+        - {if: release >= 36, status: 403,
+           otherwise: "an infeasible resize is not forbidden, as without the admission plugin PodResizeValidator",
+           setting: admission-plugin/PodResizeValidator}
+        - {if: release < 36, otherwise: "the resize is rejected, as by an admission policy", setting: validating-admission}
     - if: release < 36
       get: Pod/a
       wait: 60s

@@ -41,7 +41,7 @@
       let: {lines: 'pod_security_evaluations_total[{]decision="deny",mode="audit",.*"v1.3".*resource="controller".*'}
       steps:
         - &shown {request: GET /metrics, accept: text/plain, expect: "self.text.contains('pod_security_')",
-                  otherwise: the metrics are hidden}
+                  otherwise: the API server shows no metrics of Pod Security, setting: disabled-metrics}
         - &count {let: {before: "${(self.text.findAll(lines).map(l, double(l.split(' ')[1])) + [0.0]).sum()}"}}
         - <<: *workload
           request: POST /${item[0]}/namespaces/${ns}/${item[1]}?dryRun=All
@@ -86,7 +86,8 @@
       otherwise: a namespace cannot get an invalid level
     - {<<: *plain, status: 403, cites: "f669128f40"}
     - let: {lines: 'pod_security_errors_total[{]fatal="false".*'}
-    - {request: GET /metrics, accept: text/plain, expect: "self.text.contains('pod_security_')", otherwise: the metrics are hidden}
+    - {request: GET /metrics, accept: text/plain, expect: "self.text.contains('pod_security_')",
+       otherwise: the API server shows no metrics of Pod Security, setting: disabled-metrics}
     - *count
     - <<: *plain
       with:

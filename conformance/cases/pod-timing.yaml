@@ -9,7 +9,7 @@
     - {get: Pod/a, wait: 120s, has: {status.phase: Failed}, cites: "098c1e112c"}
     - {get: Pod/a, wait: 60s, has: {status.containerStatuses.c.state.running: null}, save: pod, cites: "098c1e112c"}
     - let: {end: "${pod.status.containerStatuses.filter(c, c.name == 'c')[0].state.?terminated.?finishedAt.orValue(null)}"}
-    - {expect: "end != null", otherwise: the container has not started before the deadline}
+    - {expect: "end != null", inconclusive: the container has not started before the deadline}
     - {expect: "timestamp(end) - timestamp(pod.status.startTime) >= duration('11s')", cites: "098c1e112c"}
 
 - id: documented/pod-timing/grace-period-of-the-spec

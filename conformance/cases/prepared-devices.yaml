@@ -14,11 +14,13 @@
             spec.volumes: [{name: kubelet, hostPath: {path: /var/lib/kubelet, type: Directory}}]
             spec.containers.c.securityContext: {privileged: true, runAsUser: 0}
             spec.containers.c.volumeMounts: [{name: kubelet, mountPath: /var/lib/kubelet, mountPropagation: HostToContainer}]
-        - {get: Pod/plugin, wait: 90s, has: {status.phase: Running}, save: host, otherwise: no pod can mount /var/lib/kubelet}
+        - {get: Pod/plugin, wait: 90s, has: {status.phase: Running}, save: host,
+           otherwise: "a pod that mounts /var/lib/kubelet does not run, as with another --root-dir of the kubelet", setting: root-dir}
         - exec: Pod/plugin
           run: [files, "/var/lib/kubelet/pods/${host.metadata.uid}"]
           has: {exitCode: 0}
-          otherwise: the directory of the kubelet is not /var/lib/kubelet
+          otherwise: /var/lib/kubelet lacks the pod's directory, as with another --root-dir of the kubelet
+          setting: root-dir
         - let:
             node: ${host.spec.nodeName}
             there: {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: ["${host.spec.nodeName}"]}]}]}
@@ -55,7 +57,8 @@
               {"cdiVersion": "0.5.0", "kind": "${driver}/device", "devices": [
               {"name": "a", "containerEdits": {"env": ["DEVICE_a=1"]}}, {"name": "b", "containerEdits": {"env": ["DEVICE_b=1"]}},
               {"name": "c", "containerEdits": {"env": ["DEVICE_c=1"]}}]}
-    - {get: Pod/specs, wait: 90s, has: {status.phase: Running}, otherwise: no pod can write to /var/run/cdi}
+    - {get: Pod/specs, wait: 90s, has: {status.phase: Running},
+       otherwise: a pod that writes to /var/run/cdi does not run, setting: node/host-path-access}
     - create: ResourceClaim/a
       from:
         spec:
@@ -72,8 +75,11 @@
           - {name: d, image: test, resources: {claims: [{name: x, request: three}]}}
     - {get: ResourceClaim/a, wait: 60s, expect: "self.status.allocation.devices.results.exists(r, r.request == 'three' && r.device == 'b')",
        cites: "de42625799"}
-    - {get: Pod/a, wait: 90s, has: {status.phase: Running}, otherwise: the container runtime does not read CDI files from /var/run/cdi}
-    - {exec: Pod/a, run: [env], expect: "size(self.output.findAll('DEVICE_.=')) == 3", otherwise: the container runtime ignores CDI devices}
+    - {get: Pod/a, wait: 90s, has: {status.phase: Running},
+       otherwise: "the pod with a device does not start, as with a runtime that does not read CDI files in /var/run/cdi",
+       setting: container-runtime/cdi}
+    - {exec: Pod/a, run: [env], expect: "size(self.output.findAll('DEVICE_.=')) == 3",
+       otherwise: "the container lacks its devices, as with a runtime that ignores CDI", setting: container-runtime/cdi}
     - {exec: Pod/a, container: d, run: [env], expect: "self.output.findAll('DEVICE_.=') == ['DEVICE_b=']", cites: "de42625799"}
     - each: [a]
       steps: &remove

@@ -22,7 +22,8 @@
             readinessProbe: {<<: *often, grpc: {port: 8083}}
     - &running {get: Pod/a, wait: 90s, has: {status.containerStatuses.c.state.running: {}}, save: pod}
     - &recent {exec: Pod/a, run: [help], expect: "self.errors.contains('hang-up')", otherwise: the test image is too old}
-    - {expect: "size(pod.spec.containers) == 5", otherwise: an injected proxy may answer the probes}
+    - {expect: "size(pod.spec.containers) == 5",
+       otherwise: "the pod has further containers, and an injected proxy may answer the probes", setting: mutating-admission}
     - get: Pod/a
       wait: 60s
       steps:
@@ -41,7 +42,8 @@
       with: {spec.containers.c: {args: [http, --port=8080], readinessProbe: {<<: *often, httpGet: {port: 8080, path: /unfinished}}}}
     - *running
     - *recent
-    - &direct {expect: "size(pod.spec.containers) == 1", otherwise: an injected proxy may answer the probes}
+    - &direct {expect: "size(pod.spec.containers) == 1",
+       otherwise: "the pod has further containers, and an injected proxy may answer the probes", setting: mutating-admission}
     - {get: Pod/a, wait: 60s, has: {status.containerStatuses.c.ready: true}, cites: "ab7548e6bf"}
     - note: the server keeps each connection until its client closes it
       exec: Pod/a

@@ -268,7 +268,8 @@
           - &host {name: h, hostPath: {path: "/tmp/${own}/h", type: DirectoryOrCreate}}
         spec.containers.c.volumeMounts: &mounts [{name: v, mountPath: /v}, {name: h, mountPath: /h}]
     - *ready
-    - {exec: Pod/a, run: [write, /h/a, "", "401"], has: {exitCode: 0}, otherwise: pods cannot write to the node}
+    - {exec: Pod/a, run: [write, /h/a, "", "401"], has: {exitCode: 0},
+       otherwise: a pod cannot write to its hostPath volume, setting: node/host-path-access}
     - {get: "Node/${pod.spec.nodeName}", save: node}
     - create: PersistentVolume/${own}
       with:

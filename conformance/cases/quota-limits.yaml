@@ -141,7 +141,9 @@
       update: Pod/a/resize
       dry: true
       steps:
-        - {with: {spec.containers.c.resources.limits.cpu: 500m}, wait: true, otherwise: the pod cannot be resized}
+        - {with: {spec.containers.c.resources.limits.cpu: 500m}, wait: true,
+           otherwise: "a resize within the LimitRange is rejected, as when resizing is turned off",
+           setting: feature-gate/InPlacePodVerticalScaling}
         - {with: {spec.containers.c.resources.limits.cpu: 600m}, status: 403, expect: "self.message.contains('500m')", cites: "abbd669afd"}
 
 - id: documented/quota-limits/volume-attributes-class-of-a-claim

@@ -47,7 +47,8 @@
           steps: &limit
             - {create: "Pod/${name}", with: &member {spec: "${pod}", spec.activeDeadlineSeconds: "${fields.?deadline.orValue(null)}",
                spec.priorityClassName: "${fields.?class.orValue(null)}"}, wait: true, save: made}
-            - {expect: size(made.spec.containers) == 1 && !has(made.spec.initContainers), otherwise: admission adds containers to pods}
+            - {expect: size(made.spec.containers) == 1 && !has(made.spec.initContainers),
+               otherwise: "the pod has further containers, which admission may have added", setting: mutating-admission}
             - {create: "ResourceQuota/${name}", with: {spec: {hard: "${plenty}", scopeSelector: {matchExpressions: ["${scope}"]}}}}
             - get: ResourceQuota/${name}
               wait: true
@@ -75,7 +76,8 @@
     - create: Pod/a
       dry: true
       expect: self.spec.containers.all(c, !has(c.resources.limits))
-      otherwise: admission adds limits to containers
+      otherwise: a container has limits, which admission may have added
+      setting: mutating-admission
     - {create: ResourceQuota/q, with: {spec.hard: {limits.cpu: "9", limits.memory: 9Gi}}}
     - {get: ResourceQuota/q, wait: true, expect: has(self.status.used)}
     - cites: "b4584fecfa f319dfcb0c"
@@ -139,7 +141,8 @@
     - create: Pod/a
       dry: true
       steps:
-        - {has: {status.qosClass: BestEffort}, otherwise: admission adds resources to pods}
+        - {has: {status.qosClass: BestEffort},
+           otherwise: "the pod is not BestEffort, as when admission adds resources", setting: mutating-admission}
         - with: {spec.containers.c.resources: {requests: &other {ephemeral-storage: 1Mi, kubeproof.test/device: "1"}, limits: *other}}
           has: {status.qosClass: BestEffort}
           cites: "3a7ec45375"
@@ -152,10 +155,13 @@
     - create: Pod/a
       dry: true
       steps:
-        - {has: {status.qosClass: BestEffort}, otherwise: admission adds resources to pods}
+        - {has: {status.qosClass: BestEffort},
+           otherwise: "the pod is not BestEffort, as when admission adds resources", setting: mutating-admission}
         - with: {spec.resources: {requests: &amounts {cpu: 100m, memory: 64Mi}, limits: *amounts}}
           steps:
-            - {expect: has(self.spec.resources), otherwise: pod-level resources are disabled}
+            - {expect: has(self.spec.resources),
+               otherwise: "the pod's own resources are dropped, as when pod-level resources are turned off",
+               setting: feature-gate/PodLevelResources}
             - {has: {status.qosClass: Guaranteed}, cites: "379e4bffd1 7c26b84b98"}
             - each: [{limits: {memory: 128Mi}}, {limits: {memory: null}}, {limits: {memory: null}, requests: {memory: null}}]
               with: {spec.resources: "${item}"}

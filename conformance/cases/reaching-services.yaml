@@ -29,7 +29,9 @@
       wait: true
       expect: self.text.startsWith('GET /request HTTP/1')
       steps:
-        - {request: "GET /api/v1/nodes/http:${pod.spec.nodeName}:18347/proxy/request", otherwise: the API server does not reach this port}
+        - {request: "GET /api/v1/nodes/http:${pod.spec.nodeName}:18347/proxy/request",
+           otherwise: "the proxy of the API server does not reach a port of the node, as behind a firewall",
+           setting: control-plane/route-to-node-ports}
         - request: GET /api/v1/nodes/${pod.spec.nodeName}:18347/proxy/request
           expect: self.text.startsWith('GET /request HTTP/1') && !self.text.lowerAscii().contains('authorization:')
           cites: "e89d7e4b01"

@@ -89,7 +89,8 @@
           cites: "38aaa3e45f"
           steps: &reason
             - {create: SelfSubjectAccessReview, from: {spec: "${item[1]}"}, has: {status.allowed: true}, save: review}
-            - {expect: has(review.status.reason), wait: 1s, otherwise: the authorizer gives no reason}
+            - {expect: has(review.status.reason), wait: 1s,
+               otherwise: "the access review has no reason, as with another authorizer than RBAC", setting: authorization-mode}
             - {create: "ConfigMap/${item[0]}", dry: true, with: {data.reason: other}, status: 422}
             - {create: "ConfigMap/${item[0]}", dry: true, with: {data.reason: "${review.status.reason}"}, status: 200}
         - {each: [[path, {nonResourceAttributes: {verb: get, path: "/${own}"}}]], cites: "8948236b5e", steps: *reason}

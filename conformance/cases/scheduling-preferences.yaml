@@ -98,7 +98,8 @@
     - update: Node/${own}-a/status
       with: {status.nodeInfo.swap.capacity: 1099511627776}
       has: {status.nodeInfo.swap.capacity: 1099511627776}
-      otherwise: nodes do not report their swap space
+      otherwise: the swap space is dropped from the Node's status, as when that feature is turned off
+      setting: feature-gate/NodeSwap
     - let: {"n": 0}
     - {each: [a, b], steps: *settle}
     - {create: Pod/large, with: {spec: "${pinned}", spec.containers.c.resources.requests.memory: 65Gi}}

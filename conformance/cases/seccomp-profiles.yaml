@@ -19,15 +19,18 @@
             spec.nodeName: ${guide.spec.nodeName}
             spec.volumes: [{name: v, hostPath: {path: "/var/lib/kubelet/pods/${guide.metadata.uid}/containers", type: Directory}}]
             spec.containers.c.volumeMounts: [{name: v, mountPath: /v, readOnly: true}]
-        - {get: Pod/proof, wait: 60s, has: {status.phase: Running}, otherwise: the kubelet's directory is not /var/lib/kubelet}
+        - {get: Pod/proof, wait: 60s, has: {status.phase: Running},
+           otherwise: "a pod that mounts /var/lib/kubelet does not run, as with another --root-dir of the kubelet", setting: root-dir}
         - create: Pod/holder
           with:
             spec.nodeName: ${guide.spec.nodeName}
             spec.terminationGracePeriodSeconds: 30
             spec.volumes: [{name: v, hostPath: {path: /var/lib/kubelet/seccomp, type: DirectoryOrCreate}}]
             spec.containers.c: {args: [hold, "/v/${own}.json", "${profile}"], volumeMounts: [{name: v, mountPath: /v}]}
-        - {get: Pod/holder, wait: 60s, has: {status.phase: Running}, otherwise: pods cannot mount the directory for profiles}
-        - {exec: Pod/holder, run: [cat, "/v/${own}.json"], wait: true, has: {exitCode: 0}, otherwise: pods cannot write to the node}
+        - {get: Pod/holder, wait: 60s, has: {status.phase: Running},
+           otherwise: a pod that mounts the directory for profiles does not run, setting: node/host-path-access}
+        - {exec: Pod/holder, run: [cat, "/v/${own}.json"], wait: true, has: {exitCode: 0},
+           otherwise: a pod cannot write to the directory for profiles, setting: node/host-path-access}
     - create: Pod/a
       with:
         spec.nodeName: ${guide.spec.nodeName}

@@ -3,7 +3,8 @@
   then: Node ports that Kubernetes chooses come from the upper band of the configured range.
   steps:
     - {create: Service/a, with: {spec: {type: NodePort, ports: [{port: 80, nodePort: 1}]}}, invalid: "spec.ports[0].nodePort",
-       save: refusal, otherwise: the cluster does not refuse the node port 1 as invalid}
+       save: refusal,
+       otherwise: "the node port 1 is not refused as invalid, as with another --service-node-port-range", setting: service-node-port-range}
     - let: {range: "${refusal.message.findAll('[0-9]+-[0-9]+$').map(r, r.split('-').map(n, int(n))).flatten()}"}
     - {expect: "size(range) == 2 && range[1] - range[0] >= 1000", otherwise: the range of node ports is unknown or small}
     - let: {band: "${[[16, (range[1] - range[0] + 1) / 32].max(), 128].min()}"}
@@ -13,7 +14,8 @@
         - create: Service/a
           with: {spec: {type: NodePort, selector: null, ports: "${lists.range(10).map(i, {'name': 'p' + string(i), 'port': i + 1})}"}}
           wait: true
-          otherwise: the cluster does not admit ten node ports
+          otherwise: a Service with ten node ports is rejected, as by a quota or an admission policy
+          setting: validating-admission
           save: svc
         - {expect: "svc.spec.ports.all(p, p.nodePort >= range[0] && p.nodePort <= range[1])", cites: "2f24c4f72d"}
         - {expect: "svc.spec.ports.all(p, p.nodePort >= range[0] + band)", cites: "14f188410b"}
@@ -116,7 +118,8 @@
         - {patch: "Pod/p${item}/status", body: {status: {podIP: "${prefix}${item + 1}", podIPs: [{ip: "${prefix}${item + 1}"}]}}}
     - {create: Service/a, with: {spec: {clusterIP: None, publishNotReadyAddresses: true, selector: {app: null, early: "true"}}}}
     - {list: EndpointSlice, wait: 60s, expect: "self.items.map(s, size(s.endpoints)).sum() == 200", save: full}
-    - {expect: "full.items.map(s, size(s.endpoints)) == [100, 100]", otherwise: a slice does not hold 100 endpoints}
+    - {expect: "full.items.map(s, size(s.endpoints)) == [100, 100]",
+       otherwise: "a slice does not hold 100 endpoints, as with another --max-endpoints-per-slice", setting: max-endpoints-per-slice}
     - {note: the next selector drops this pod, update: "Pod/${full.items[1].endpoints[5].targetRef.name}", with: {metadata.labels.app: b}}
     - {each: "${full.items.map(s, s.endpoints.slice(0, 5)).flatten()}", delete: "Pod/${item.targetRef.name}"}
     - {list: EndpointSlice, wait: 60s, stays: 2s, expect: "self.items.map(s, size(s.endpoints)) == [95, 95]"}

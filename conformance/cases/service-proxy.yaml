@@ -128,7 +128,8 @@
       with:
         spec: {type: LoadBalancer, loadBalancerClass: example.com/none, externalTrafficPolicy: Local, externalIPs: ["${one.status.podIP}"]}
         spec.ports.0.targetPort: 8080
-      otherwise: the cluster does not admit external IPs
+      otherwise: a Service with external IPs is rejected, as by the admission plugin DenyServiceExternalIPs
+      setting: admission-plugin/DenyServiceExternalIPs
       save: svc
     - {update: Service/a/status, with: {status.loadBalancer.ingress: [{ip: "${two.status.podIP}"}]}}
     - each: ["${one.status.podIP}", "${two.status.podIP}"]
@@ -198,7 +199,8 @@
       let: {series: 'proxy_${item}_total.code="200". '}
       exec: Pod/host
       steps:
-        - {run: &health [get, "127.0.0.1:10256/${item}"], wait: true, has: {exitCode: 0}, otherwise: kube-proxy has no health port}
+        - {run: &health [get, "127.0.0.1:10256/${item}"], wait: true, has: {exitCode: 0},
+           otherwise: "kube-proxy is not healthy at port 10256, as with another --healthz-bind-address", setting: healthz-bind-address}
         - {run: *metrics, expect: "self.output.matches(series)", save: before, cites: "fd813eb0bb"}
         - {run: *health}
         - run: *metrics

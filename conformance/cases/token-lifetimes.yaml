@@ -28,7 +28,9 @@
       cites: "01371bc4e1"
     - {create: ServiceAccount/default/token, from: {spec: {expirationSeconds: 1200}}, save: longer}
     - sleep: 7m
-    - {get: "Node/${own}-expires", otherwise: a controller deletes nodes that have no machine}
+    - {get: "Node/${own}-expires",
+       otherwise: "the test's Node is gone, as when a cloud's controller deletes nodes that have no machine",
+       setting: controller/cloud-node-lifecycle}
     - &both
       each: ["${expires}", "${unbound}"]
       create: SelfSubjectReview
@@ -118,7 +120,7 @@
                     '-./0123456789:;<=>?@ABCDEFGHIJKLMNOPQRSTUVWXYZ[|]^_`abcdefghijklmnopqrstuvwxyz'.charAt(b - 45)).join(''))}
         - {request: GET /metrics, accept: text/plain, let: {line: "\\nserviceaccount_${item.metric} [0-9.e+]+"}}
         - let: {before: "${self.text.find(line)}"}
-        - {expect: "before != ''", otherwise: the API server does not show the metrics of legacy tokens}
+        - {expect: "before != ''", otherwise: the API server does not show the metrics of legacy tokens, setting: disabled-metrics}
         - {create: SelfSubjectReview, as: {token: "${jwt}"}, wait: true, status: "${item.code}"}
         - request: GET /metrics
           accept: text/plain

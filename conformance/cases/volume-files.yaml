@@ -292,7 +292,8 @@
         spec.containers.c: {volumeMounts: [{name: v, mountPath: /v}], resources: {limits: {memory: 64Mi}}}
         spec.volumes: [{name: v, emptyDir: {medium: Memory}}]
       expect: "!has(self.spec.overhead) && size(self.spec.containers) == 1 && !has(self.spec.initContainers)"
-      otherwise: admission adds to the memory of pods
+      otherwise: the pod has an overhead or further containers, which admission may have added
+      setting: mutating-admission
     - *running
     - {exec: Pod/a, run: [cat, /proc/self/mountinfo], expect: "self.output.matches(' /v .* - tmpfs .*size=65536k')"}
 

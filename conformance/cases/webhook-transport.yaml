@@ -81,7 +81,8 @@
       with: {metadata.labels.for: Mutating}
       wait: true
       expect: size(hook.requests) > 0
-      otherwise: the API server has no route to cluster IPs
+      otherwise: the webhook is not called, as when the API server has no route to cluster IPs
+      setting: control-plane/route-to-cluster-ips
     - <<: *called
       let: {name: allowed, path: /clusters/a-1}
       cites: "28cc3a0909 6bf0b35d3b 1a64236448 3eebdd58b9 01d69b1243 d6deeef94b"

@@ -100,12 +100,15 @@
   then: The old label for a node's time to live neither removes the node nor marks it.
   needs: [disruption]
   steps:
+    - {request: GET /version, expect: "!self.text.contains('+kubeproof')", otherwise: the bundled cluster has no TTL controller}
     - {create: "Node/${own}-plain", with: &tainted {spec.taints: [{key: "${own}", effect: NoSchedule}]}}
     - {create: "Node/${own}", with: [*tainted, {metadata.labels: {node.alpha.kubernetes.io/ttl: "1"}}]}
     - {get: "Node/${own}-plain", wait: true, expect: "'node.alpha.kubernetes.io/ttl' in self.metadata.annotations", save: plain,
-       otherwise: the node is not annotated or is gone}
+       otherwise: "the test's Node is gone or is not annotated, as without the TTL controller", setting: controller/ttl}
     - {sleep: 3s}
-    - {get: "Node/${own}-plain", otherwise: the cloud removes nodes that it does not know}
+    - {get: "Node/${own}-plain",
+       otherwise: "the test's Node is gone, as when a cloud's controller deletes nodes that have no machine",
+       setting: controller/cloud-node-lifecycle}
     - get: Node/${own}
       wait: true
       has:

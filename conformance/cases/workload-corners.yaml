@@ -23,7 +23,7 @@
     - {update: PodDisruptionBudget/a, with: {spec.minAvailable: 0%}, has: {metadata.generation: 2}}
     - {<<: *evict, status: 200, background: 1, save: answer}
     - {wait: true, expect: "answer[0].order > 0"}
-    - {<<: *current, wait: false, otherwise: the controller has written the status through another API server}
+    - {<<: *current, wait: false, inconclusive: "the status of the budget has changed, perhaps through another API server"}
     - {expect: "answer[0].status == 429", cites: "3d1572fffd"}
     - {update: PodDisruptionBudget/a, with: {spec.minAvailable: 0}}
     - {<<: *current, has: {status: {disruptionsAllowed: 1, observedGeneration: 3}}}

@@ -108,7 +108,8 @@
     - {get: Pod/a, wait: 90s, save: placed, has: {status.phase: Running}}
     - create: Pod/b
       with: {spec.nodeName: "${placed.spec.nodeName}", spec.containers.c.resources: {requests: {memory: 1Pi}, limits: {memory: 1Pi}}}
-      otherwise: the cluster limits the memory of a pod
+      otherwise: a pod with 1Pi of memory is rejected, as by a quota or an admission policy
+      setting: validating-admission
     - {get: Pod/b, wait: 60s, has: {status: {phase: Failed, reason: OutOfmemory}}, cites: "8a5a2c41a0"}
 
 - id: documented/workload-decisions/finalizer-outlasts-the-accounting
@@ -156,7 +157,8 @@
             spec.schedulerName: nobody
             spec.containers: [{name: c, image: test, resources: *asks}, {name: d, image: test, resources: "${item.second}"}]
           expect: size(self.spec.containers) == 2 && self.spec.containers[1].?resources.?requests.?cpu.hasValue() == (item.name == 'whole')
-          otherwise: admission adds containers or requests
+          otherwise: the pod has further containers or requests, which admission may have added
+          setting: mutating-admission
         - patch: Pod/${item.name}/status
           body: {status: {phase: Running, startTime: "${past}", conditions: [{type: Ready, status: "True", lastTransitionTime: "${past}"}]}}
         - create: Deployment/${item.name}

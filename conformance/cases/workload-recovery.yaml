@@ -102,7 +102,8 @@
         - {spec: "${there}", spec.volumes: [{name: v, hostPath: {path: /tmp}}], spec.terminationGracePeriodSeconds: 30}
         - spec.containers.c: {args: [hold, "${file}", host], volumeMounts: &mounts [{name: v, mountPath: /v}]}
     - {get: Pod/holder, wait: 60s, has: {status.phase: Running}}
-    - {exec: Pod/holder, run: [cat, "${file}"], wait: true, has: {output: "host\n"}, otherwise: pods may not write into the node's /tmp}
+    - {exec: Pod/holder, run: [cat, "${file}"], wait: true, has: {output: "host\n"},
+       otherwise: a pod cannot write into the node's /tmp, setting: node/host-path-access}
     - {create: StatefulSet/a, with: [*claims, {spec.template.spec: "${there}"}]}
     - {get: Pod/a-0, wait: 90s, has: {status.phase: Running}, save: old}
     - {exec: Pod/a-0, run: [cat, "${file}"], has: {output: "host\n"}, cites: "7e7ab1c5f6 22145e4073"}
@@ -198,7 +199,8 @@
     - create: Pod/a
       dry: true
       expect: "size(self.spec.containers) == 1 && !has(self.spec.initContainers) && !has(self.spec.containers[0].resources.limits)"
-      otherwise: admission adds containers or limits
+      otherwise: the pod has further containers or limits, which admission may have added
+      setting: mutating-admission
     - {create: ResourceQuota/a, with: {spec.hard: {limits.memory: 64Mi}}}
     - {get: ResourceQuota/a, wait: true, has: {status.used: {limits.memory: "0"}}}
     - {create: Pod/a, wait: true, with: {spec.containers.c.resources.limits.memory: 32Mi}}

@@ -137,7 +137,7 @@ std::string AdmissionSurvey::ToText() const {
   if (ignores_levels) {
     lines.emplace_back("Pod Security: the API server does not check the labels of namespaces");
   } else if (is_exempt) {
-    lines.emplace_back("Pod Security: test pods are exempt, by their user or their RuntimeClass");
+    lines.emplace_back("Pod Security: a forbidden test pod is admitted, as if its user or its RuntimeClass is exempt");
   } else if (level != "privileged") {
     lines.push_back("Pod Security: test namespaces start at the level " + level);
   }

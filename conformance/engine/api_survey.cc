@@ -104,7 +104,8 @@ std::optional<reports::Lack> ApiSurvey::LackOf(const std::set<std::string>& used
     if (std::ranges::any_of(used, is_part)) lacking.push_back(api);
   }
   if (lacking.empty()) return std::nullopt;
-  return reports::Lack(reports::Reason::kApiNotServed, std::string(kNotServed) + Join(lacking, ", "));
+  return reports::Lack(reports::Reason::kApiNotServed, std::string(kNotServed) + Join(lacking, ", "),
+                       "api/" + lacking[0]);
 }
 
 std::string ApiSurvey::Outage() const {

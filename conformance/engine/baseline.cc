@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "conformance/catalogue.h"
+#include "conformance/engine/declarations.h"
 #include "conformance/engine/failure_cause.h"
 #include "conformance/engine/python_tests.h"
 #include "reference/base/strings.h"
@@ -26,8 +27,11 @@ Status Unusable(const std::string& why) { return {Code::kInvalidArgument, report
 
 std::string FirstLineOf(std::string_view text) { return std::string(text.substr(0, text.find('\n'))); }
 
+bool IsUnexamined(const TestResult& result) {
+  return conformance::IsDoubtfulFailure(result) && result.reason == reports::Reason::kUnexamined;
+}
 bool IsFailure(const TestResult& result) {
-  return result.outcome == Outcome::kFail || result.outcome == Outcome::kExpectedFailure;
+  return result.outcome == Outcome::kFail || result.outcome == Outcome::kExpectedFailure || IsUnexamined(result);
 }
 bool IsJudged(const TestResult& result) { return IsFailure(result) || result.outcome == Outcome::kPass; }
 bool HasNoTest(const TestResult& result) { return result.reason == reports::Reason::kUntested; }
@@ -150,10 +154,10 @@ bool RunBaseline::ShouldRun(const TestResult& result) const {
 }
 
 bool RunBaseline::Tolerates(const TestResult& result) const {
-  const Test* test = result.outcome == Outcome::kFail ? FindFailed(result) : nullptr;
+  const Test* test = result.outcome == Outcome::kFail || IsUnexamined(result) ? FindFailed(result) : nullptr;
   // The expiry of an expected failure would otherwise mean nothing.
   if (test == nullptr || result.reason == reports::Reason::kExpired) return false;
-  return !compares_causes_ || test->causes.contains(CauseOf(result, result.message));
+  return !compares_causes_ || test->causes.contains(CauseOf(result, OwnMessage(result)));
 }
 
 void RunBaseline::MarkFailure(TestResult& result) const {
@@ -180,7 +184,7 @@ void RunBaseline::Mark(RunRecord& run) const {
     if (IsFailure(result) || reports::IsFlaky(result)) failed.insert(KeyOf(result));
   }
   for (TestResult& result : run.results) {
-    if (result.outcome == Outcome::kFail) MarkFailure(result);
+    if (result.outcome == Outcome::kFail || IsUnexamined(result)) MarkFailure(result);
     if (result.outcome == Outcome::kPass && FindFailed(result) != nullptr && !failed.contains(KeyOf(result))) {
       result.change = reports::kRepaired;
     }
@@ -188,7 +192,7 @@ void RunBaseline::Mark(RunRecord& run) const {
     const bool is_missing =
         (result.outcome == Outcome::kInconclusive && result.backend == "remote") ||
         (result.outcome == Outcome::kNotApplicable && !reports::IsOutOfScope(result) && !IsDeselected(result));
-    // Such a test passes on the days on which it wins the race.
+    // The control has reproduced its failure, and such a test passes on the days on which it wins the race.
     if (result.reason == reports::Reason::kForeignWriter) continue;
     if (!is_missing || judged.contains(KeyOf(result))) continue;
     // While other tests of its behaviour run, only the test's own past counts.

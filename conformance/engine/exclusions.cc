@@ -86,7 +86,9 @@ Exclusions FindExclusions(fixtures::Cluster& cluster, const std::vector<const En
   for (const Entry* entry : entries) {
     std::optional<reports::Lack> lack = findings.release.Lacks(*entry);
     if (admission.is_exempt && NeedsPodSecurity(*entry))
-      lack = {reports::Reason::kExemptUser, "the user or the RuntimeClass of test pods is exempt from Pod Security"};
+      lack = {reports::Reason::kExemptUser,
+              "Pod Security admits a forbidden pod, as if the user or the RuntimeClass of test pods is exempt",
+              "pod-security-exemption"};
     if (const auto own = demands.find(entry->id); own != demands.end()) {
       if (!lack) lack = findings.apis.LackOf(own->second.apis);
       if (!lack && limits_levels) lack = LackOfLevel(*entry, own->second, findings);

@@ -13,11 +13,11 @@
 #include "conformance/engine/remote_faults.h"
 #include "conformance/engine/remote_offers.h"
 #include "conformance/engine/server_diagnosis.h"
+#include "conformance/engine/set_aside.h"
 #include "conformance/guest/add_ons.h"
 #include "conformance/guest/admission_changes.h"
 #include "conformance/guest/guest_run.h"
 #include "conformance/guest/image_probe.h"
-#include "conformance/guest/obstacles.h"
 #include "conformance/guest/pod_rules.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/test_image.h"
@@ -264,9 +264,13 @@ class RemoteHost : public BackendHost {
       return result;
     }
     Job own = job;
-    own.obstacle = conformance::ObstacleOf;
-    return lease_->Checked(faults_ ? faults_->Run(*guest_, own, entry, **cluster) : guest_->Run(own, **cluster),
-                           **cluster);
+    own.mark = mark_;
+    own.namespace_labels = shape_.namespace_labels;
+    conformance::ExaminedTest test(entry, release_.served().value_or(kNewestRelease), admitted_.level, guest_->site());
+    const auto run = [&](const Job& each) {
+      return faults_ ? faults_->Run(*guest_, each, entry, **cluster) : guest_->Run(each, **cluster);
+    };
+    return lease_->Checked(test.Run(own, run), **cluster);
   }
 
   Result<Invitation> Invite() const override {

@@ -21,7 +21,8 @@ bool IsWorthRepeating(const TestResult& result, bool repeats_inconclusive) {
 void MergeAttempt(TestResult& result, TestResult attempt) {
   std::vector<std::string> failures = std::move(result.failed_attempts);
   const auto has_failed = [](const TestResult& each) {
-    return each.outcome == Outcome::kFail || each.reason == reports::Reason::kUnjudgedRelease;
+    return each.outcome == Outcome::kFail || each.reason == reports::Reason::kUnjudgedRelease ||
+           each.reason == reports::Reason::kUnexamined;
   };
   if (failures.empty() && has_failed(result)) failures.push_back(result.message);
   if (has_failed(attempt)) failures.push_back(attempt.message);

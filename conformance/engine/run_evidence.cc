@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "conformance/engine/declarations.h"
 #include "conformance/engine/explorations.h"
 #include "conformance/engine/python_tests.h"
 #include "conformance/guest/guest_run.h"
@@ -20,8 +21,6 @@ using conformance::Entry;
 using reports::Outcome;
 using reports::TestResult;
 
-constexpr size_t kFewExcuses = 3;
-
 // Null for a result that is not that of a behaviour.
 const Entry* EntryOf(const TestResult& result) {
   const auto& entries = conformance::BuiltinCatalogue().entries;
@@ -34,10 +33,10 @@ bool HasVerdict(const TestResult& result) {
          result.outcome == Outcome::kExpectedFailure;
 }
 
-// Whether the test failed, and the cluster's configuration or an accident may be the reason.
-bool IsExcused(const TestResult& result) { return !HasVerdict(result) && !result.failure.empty(); }
-
-bool IsSetAside(const TestResult& result) { return result.outcome == Outcome::kNotApplicable && IsExcused(result); }
+// Whether the test has failed, and a control or the user's declaration has shown another cause than a bug.
+bool IsSetAside(const TestResult& result) {
+  return result.outcome == Outcome::kNotApplicable && !result.failure.empty();
+}
 
 bool HasNoNodes(const TestResult& result) {
   return result.lacking == "nodes" || result.lacking == "nodes>=1" ||
@@ -61,7 +60,6 @@ bool LacksPods(const TestResult& result) {
 struct PodTests {
   std::set<std::string_view> judged;
   std::set<std::string_view> left_out;
-  std::set<std::string_view> excused;
   std::string reason;  // the most frequent one for leaving them out
   bool lack_image = false;
 };
@@ -81,8 +79,6 @@ PodTests CountPodTests(const reports::RunRecord& run) {
       tests.lack_image |= result.reason == reports::Reason::kNoImage || HasNoNodes(result);
       ++reasons[HasNoNodes(result) ? "no node is ready and schedulable"
                                    : result.message.substr(0, result.message.find('\n'))];
-    } else if (conformance::RunsPods(*entry) && IsExcused(result)) {
-      tests.excused.insert(result.id);
     }
   }
   const auto count = [](const auto& reason) { return reason.second; };
@@ -94,16 +90,9 @@ void AddPods(const ClusterShape& shape, const reports::RunRecord& run, reports::
   const PodTests tests = CountPodTests(run);
   const bool is_remote = std::ranges::count(run.backends, "remote") > 0;
   // A few verdicts remain if a policy happens to admit the pods of some tests.
-  const bool has_hardly_any = tests.judged.size() * 10 < tests.left_out.size() + tests.excused.size();
+  const bool has_hardly_any = tests.judged.size() * 10 < tests.left_out.size();
   const bool needs_consent = is_remote && has_hardly_any && !shape.allow_no_pods;
   constexpr char kWithoutThem[] = "; to pass without tests that run pods, add --allow-no-pods";
-  // An excuse says only what may have caused a failure. So many of them would also hide a broken cluster.
-  const bool are_most_excused = tests.excused.size() > std::max(kFewExcuses, tests.judged.size());
-  if ((are_most_excused && !shape.allow_no_pods) || (needs_consent && tests.left_out.empty())) {
-    claim.Doubt(std::to_string(tests.excused.size()) +
-                " with pods failed in a way that the cluster's configuration or load may explain, and only " +
-                std::to_string(tests.judged.size()) + " had a verdict" + kWithoutThem);
-  }
   if (tests.left_out.empty()) return;
   const std::string text = std::to_string(tests.left_out.size()) + " with pods did not run, because " + tests.reason;
   // A user who names an image expects it to be used.
@@ -116,12 +105,10 @@ void AddPods(const ClusterShape& shape, const reports::RunRecord& run, reports::
 
 void AddAddOn(const std::string& add_on, const reports::RunRecord& run, reports::Claim& claim) {
   reports::Amount tests{.one = "test of the required add-on " + add_on + " has a verdict"};
-  int64_t excused = 0;
   for (const TestResult& result : run.results) {
     const Entry* entry = EntryOf(result);
     if (entry == nullptr || Needed(*entry, add_on) == 0) continue;
     ++tests.of;
-    excused += IsExcused(result) ? 1 : 0;
     if (HasVerdict(result)) {
       ++tests.count;
     } else if (tests.why.empty() || LacksPods(result)) {
@@ -133,12 +120,66 @@ void AddAddOn(const std::string& add_on, const reports::RunRecord& run, reports:
   } else {
     claim.Needs("tests of the required add-on " + add_on + " have a verdict", tests);
   }
-  // Without the add-on, a few of its tests may still pass.
-  if (tests.count > 0 && excused > tests.count) {
-    claim.Doubt(std::to_string(excused) + " tests of the required add-on " + add_on +
-                " failed in a way that the cluster's configuration or load may explain, and only " +
-                std::to_string(tests.count) + " had a verdict");
+}
+
+// Whether the cluster's owner has kept the test from a verdict, unlike a need of the test such as a second node.
+bool IsPrevented(const TestResult& result) {
+  using enum reports::Reason;
+  constexpr reports::Reason kReasons[] = {
+      kPolicy, kPolicyOfPods, kPermission, kPodSecurityLevel, kFixedPodSecurityLevel, kExemptUser, kApiNotServed};
+  return IsSetAside(result) ||
+         (result.outcome == Outcome::kNotApplicable && std::ranges::contains(kReasons, result.reason));
+}
+
+// A quick run has too few tests of each area, so they count together.
+std::vector<std::string> GroupsOf(const ClusterShape& shape, const Entry& entry) {
+  std::vector<std::string> groups = {shape.quick ? "the quick selection" : "the area " + std::string(entry.area())};
+  for (const std::string& add_on : shape.required_add_ons) {
+    if (Needed(entry, add_on) > 0) groups.push_back("the required add-on " + add_on);
   }
+  return groups;
+}
+
+// Each of these tests has a cause other than a bug, but together they would hide a cluster that does not work.
+void DoubtPreventedGroups(const ClusterShape& shape, const reports::RunRecord& run, reports::Claim& claim) {
+  struct Group {
+    std::set<std::string_view> judged;
+    std::set<std::string_view> prevented;
+  };
+  std::map<std::string, Group> groups;
+  for (const TestResult& result : run.results) {
+    const Entry* entry = EntryOf(result);
+    if (entry == nullptr || result.backend != "remote" || (shape.allow_no_pods && LacksPods(result))) continue;
+    for (const std::string& name : GroupsOf(shape, *entry)) {
+      if (HasVerdict(result)) groups[name].judged.insert(result.id);
+      if (IsPrevented(result)) groups[name].prevented.insert(result.id);
+    }
+  }
+  for (auto& [name, group] : groups) {
+    std::erase_if(group.prevented, [&](std::string_view id) { return group.judged.contains(id); });
+    if (group.prevented.size() <= group.judged.size()) continue;
+    claim.Doubt("in " + name + ", the cluster's configuration has set " + std::to_string(group.prevented.size()) +
+                " of " + std::to_string(group.prevented.size() + group.judged.size()) +
+                " behaviours aside; to pass without them, add --skip");
+  }
+}
+
+// Injected faults are meant to take some answers, and ConformanceClaim limits those.
+void DoubtInconclusive(const ClusterShape& shape, const reports::RunRecord& run, reports::Claim& claim) {
+  std::set<std::string_view> judged;
+  for (const TestResult& result : run.results) {
+    if (HasVerdict(result) && result.backend == "remote") judged.insert(result.id);
+  }
+  std::set<std::string> ids;
+  for (const TestResult& result : run.results) {
+    if (result.outcome != Outcome::kInconclusive || EntryOf(result) == nullptr) continue;
+    // The release and the undeclared settings have doubts of their own.
+    if (result.reason == reports::Reason::kUnjudgedRelease || !result.lacking.empty()) continue;
+    const bool is_missing = result.backend == "remote" && !shape.faults && !judged.contains(result.id);
+    if (is_missing || conformance::IsDoubtfulFailure(result)) ids.insert(result.id);
+  }
+  if (ids.size() == 1) claim.Doubt(*ids.begin() + " has no verdict");
+  if (ids.size() > 1) claim.Doubt(std::to_string(ids.size()) + " behaviours have no verdict, such as " + *ids.begin());
 }
 
 }  // namespace
@@ -159,6 +200,8 @@ reports::Claim RunEvidence::ClaimOf(const reports::RunRecord& run) const {
   reports::Claim claim =
       reports::ConformanceClaim(run, [](const TestResult& result) { return LacksPods(result) || IsSetAside(result); });
   AddPods(shape_, run, claim);
+  DoubtPreventedGroups(shape_, run, claim);
+  if (run.aborted.empty()) DoubtInconclusive(shape_, run, claim);
   AddPythonEvidence(run, claim);
   QualifyByExplorations(run, claim);
   if (const auto count = std::ranges::count_if(run.results, IsSetAside); count > 0) {

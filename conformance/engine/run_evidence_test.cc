@@ -23,22 +23,32 @@ std::string LineWithExcuses(const ClusterShape& shape, size_t passed, size_t exc
   return reports::VerdictOf(run).Line();
 }
 
-TEST(RunEvidence, NeedsMoreVerdictsThanExcusesFromTestsWithPods) {
+TEST(RunEvidence, NeedsAsManyVerdictsInAnAreaAsTestsThatWereSetAside) {
   ClusterShape shape;
   EXPECT_EQ(LineWithExcuses(shape, 4, 4),
             "PASS: 4 behaviours passed; 4 failed in a way that the cluster's configuration explains");
-  EXPECT_THAT(LineWithExcuses(shape, 1, 3), testing::StartsWith("PASS"));
-  EXPECT_THAT(LineWithExcuses(shape, 3, 4), testing::StartsWith("NO VERDICT: 4 with pods failed"));
+  EXPECT_THAT(LineWithExcuses(shape, 1, 3), testing::StartsWith("NO VERDICT: in the area "));
   shape.allow_no_pods = true;
-  EXPECT_THAT(LineWithExcuses(shape, 3, 4), testing::StartsWith("PASS"));
+  EXPECT_THAT(LineWithExcuses(shape, 1, 3), testing::StartsWith("NO VERDICT: in the area "));
 }
 
 TEST(RunEvidence, DoesNotLetExcusesHideThatARequiredAddOnIsMissing) {
   ClusterShape shape;
   shape.required_add_ons = {"network-policies"};
-  shape.allow_no_pods = true;
   EXPECT_THAT(LineWithExcuses(shape, 2, 2), testing::StartsWith("PASS"));
-  EXPECT_THAT(LineWithExcuses(shape, 1, 2), testing::StartsWith("NO VERDICT: 2 tests of the required add-on"));
+  EXPECT_THAT(LineWithExcuses(shape, 1, 2), testing::HasSubstr("in the required add-on network-policies"));
+}
+
+TEST(RunEvidence, HasNoVerdictWhileOneTestOfHundredsIsInconclusive) {
+  reports::RunRecord run{.backends = {"remote"}};
+  for (const auto& [id, entry] : conformance::BuiltinCatalogue().entries) {
+    run.results.push_back({.id = id, .backend = "remote", .outcome = reports::Outcome::kPass});
+  }
+  run.results[0].outcome = reports::Outcome::kInconclusive;
+  const ClusterShape shape;
+  run.claim = RunEvidence(shape).ClaimOf(run);
+  EXPECT_THAT(reports::VerdictOf(run).Line(),
+              testing::StartsWith("NO VERDICT: " + run.results[0].id + " has no verdict"));
 }
 
 }  // namespace

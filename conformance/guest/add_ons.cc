@@ -93,15 +93,17 @@ bool PassesClosedPolicy(Context& t, const Value& nodes) {
 
 // Unlike other add-ons, this one is usually absent, so its tests would fail for no other reason than a failed probe.
 std::optional<std::string> LackOfPolicies(Context& t, const Value& nodes) {
-  const std::string advice = "; if it should: --require-add-ons network-policies";
+  std::string observation = "the cluster does not enforce NetworkPolicies";
   try {
     if (!IgnoresNetworkPolicies(t, nodes)) return std::nullopt;
   } catch (const TestEnd& end) {
     if (end.kind == TestEnd::Kind::kInapplicable) throw;
-    return "a probe could not tell whether the cluster enforces NetworkPolicies (" +
-           end.message.substr(0, end.message.find('\n')) + ")" + advice;
+    observation = "a probe could not tell whether the cluster enforces NetworkPolicies (" +
+                  end.message.substr(0, end.message.find('\n')) + ")";
   }
-  return "the cluster does not enforce NetworkPolicies" + advice;
+  // A broken policy engine looks the same.
+  t.NotApplicable(
+      reports::Inferred("no-network-policies", observation + "; if it should: --require-add-ons network-policies"));
 }
 
 std::optional<std::string> LackOfStorage(Context& t) {

@@ -39,14 +39,7 @@ Value Named(const Value& list, const Value& name) {
   return {};
 }
 
-// The items of a list, without the token's volume and the default tolerations.
-int64_t CountUnusual(const Value& list) {
-  return std::ranges::count_if(list.items(), [](const Value& item) {
-    const std::string_view key = item["key"].AsString();
-    return !item["name"].AsString().starts_with("kube-api-access-") && key != "node.kubernetes.io/not-ready" &&
-           key != "node.kubernetes.io/unreachable";
-  });
-}
+int64_t CountUnusual(const Value& list) { return std::ranges::count(list.items(), false, IsAddedByKubernetes); }
 
 bool HasGained(const Value& sent, const Value& made) {
   if (!made.is_object()) return !made.empty() && sent != made;
@@ -94,6 +87,12 @@ void CompareContainers(const Value& sent, const Value& made, const std::string& 
 }
 
 }  // namespace
+
+bool IsAddedByKubernetes(const Value& item) {
+  const std::string_view key = item["key"].AsString();
+  return item["name"].AsString().starts_with("kube-api-access-") || key == "node.kubernetes.io/not-ready" ||
+         key == "node.kubernetes.io/unreachable";
+}
 
 std::vector<std::string> ChangesByAdmission(const Value& sent, const Value& made) {
   std::vector<std::string> changes;

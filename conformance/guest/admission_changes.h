@@ -13,4 +13,7 @@ namespace kp::conformance {
 // adds. A field that is missing from `made` is no change, because a server that loses a field is broken.
 std::vector<std::string> ChangesByAdmission(const api::Value& sent, const api::Value& made);
 
+// Returns whether this item of a list in a pod is the token's volume, its mount, or a default toleration.
+bool IsAddedByKubernetes(const api::Value& item);
+
 }  // namespace kp::conformance

@@ -11,6 +11,7 @@ namespace kp::conformance {
 namespace {
 
 using api::Value;
+using reports::Inferred;
 
 // Every kube-apiserver has this metric, for each admission plugin that has seen a request.
 constexpr std::string_view kPluginMetric = "apiserver_admission_controller_admission_duration_seconds_count{";
@@ -69,6 +70,11 @@ constexpr NamedSwitch kNeededGates[] = {
 bool IsGateOff(std::string_view metrics, std::string_view name) {
   const size_t at = metrics.find("\nkubernetes_feature_enabled{name=\"" + std::string(name) + "\",");
   return at != std::string_view::npos && metrics.substr(at, metrics.find('\n', at + 1) - at).ends_with("} 0");
+}
+
+reports::Lack GateThatIsOff(const std::string& whose, const NamedSwitch& gate) {
+  const std::string name(gate.name);
+  return Inferred("feature-gate/" + name, whose + " feature gate " + name + " is off");
 }
 
 // Source: ValidateSecurityContext in pkg/apis/core/validation/validation.go of Kubernetes.
@@ -151,49 +157,49 @@ constexpr KubeletSetting kOfKubelet[] = {
 
 }  // namespace
 
-std::string ApiserverSettingAgainst(std::string_view id, std::string_view metrics) {
-  if (metrics.find(kPluginMetric) == std::string_view::npos) return "";
+std::optional<reports::Lack> ApiserverSettingAgainst(std::string_view id, std::string_view metrics) {
+  if (metrics.find(kPluginMetric) == std::string_view::npos) return std::nullopt;
   for (const NamedSwitch& plugin : kNeededPlugins) {
     const std::string name(plugin.name);
     const std::string sample = std::string(kPluginMetric) + "name=\"" + name + "\"";
     if (ListsBehaviour(plugin.behaviours, id) && metrics.find(sample) == std::string_view::npos) {
-      return "the admission plugin " + name + " is not enabled";
+      return Inferred("admission-plugin/" + name, "the admission plugin " + name + " is not enabled");
     }
   }
   for (const NamedSwitch& gate : kNeededGates) {
-    if (ListsBehaviour(gate.behaviours, id) && IsGateOff(metrics, gate.name)) {
-      return "the feature gate " + std::string(gate.name) + " is off";
-    }
+    if (ListsBehaviour(gate.behaviours, id) && IsGateOff(metrics, gate.name)) return GateThatIsOff("the", gate);
   }
   if (ListsBehaviour(kOfFairness, id) && metrics.find(kFairnessMetric) == std::string_view::npos) {
-    return "the API server runs with --enable-priority-and-fairness=false";
+    return Inferred("enable-priority-and-fairness", "the API server acts as with --enable-priority-and-fairness=false");
   }
-  return "";
+  return std::nullopt;
 }
 
-std::string KubeletSettingAgainst(std::string_view id, const Value& configuration) {
+std::optional<reports::Lack> KubeletSettingAgainst(std::string_view id, const Value& configuration) {
   for (const KubeletSetting& setting : kOfKubelet) {
     if (ListsBehaviour(setting.behaviours, id) && setting.is_set(configuration)) {
-      return "the kubelet is configured with another " + std::string(setting.name) + " than the default";
+      const std::string name(setting.name);
+      return Inferred("kubelet/" + name, "the kubelet is configured with another " + name + " than the default");
     }
   }
   for (const NamedSwitch& gate : kNeededGates) {
     if (ListsBehaviour(gate.behaviours, id) && !configuration["featureGates"][gate.name].AsBool(true)) {
-      return "the kubelet's feature gate " + std::string(gate.name) + " is off";
+      return GateThatIsOff("the kubelet's", gate);
     }
   }
-  return "";
+  return std::nullopt;
 }
 
-std::string ProxySettingAgainst(std::string_view id, const Value& configuration) {
+std::optional<reports::Lack> ProxySettingAgainst(std::string_view id, const Value& configuration) {
   const std::string mode = configuration["mode"].str();
   const std::string scheduler = configuration["ipvs"]["scheduler"].str();
   if (ListsBehaviour(kSpreadingOneClient, id) && mode == "ipvs" && (scheduler == "sh" || scheduler == "dh")) {
-    return "kube-proxy is configured with the ipvs.scheduler " + scheduler;
+    return Inferred("ipvs-scheduler", "kube-proxy is configured with the ipvs.scheduler " + scheduler);
   }
   // Source: pkg/proxy/apis/config/v1alpha1/conversion.go of Kubernetes.
   const bool masquerades = configuration[mode == "nftables" ? "nftables" : "iptables"]["masqueradeAll"].AsBool();
-  return ListsBehaviour(kNeedingClientAddress, id) && masquerades ? "kube-proxy is configured with masqueradeAll" : "";
+  if (!ListsBehaviour(kNeedingClientAddress, id) || !masquerades) return std::nullopt;
+  return Inferred("masquerade-all", "kube-proxy is configured with masqueradeAll");
 }
 
 bool DependsOnApiserverSetting(std::string_view id) {
@@ -208,25 +214,26 @@ bool DependsOnKubeletSetting(std::string_view id) {
          (id.starts_with("pods/") && std::ranges::any_of(kNeededGates, is_needed));
 }
 
-std::string SettingAgainst(Context& t, const TestEnd& failure, const std::vector<Value>& pods) {
-  if (ForbidsPrivilegedPods(t, failure)) return "the API server runs with --allow-privileged=false";
+std::optional<reports::Lack> SettingAgainst(Context& t, const TestEnd& failure, const std::vector<Value>& pods) {
+  if (ForbidsPrivilegedPods(t, failure))
+    return Inferred("allow-privileged", "the API server acts as with --allow-privileged=false");
   if (DependsOnApiserverSetting(t.id())) {
-    if (std::string found = ApiserverSettingAgainst(t.id(), ReadApiserverMetrics(t)); !found.empty()) return found;
+    if (auto found = ApiserverSettingAgainst(t.id(), ReadApiserverMetrics(t))) return found;
   }
   if (const std::optional<ManagerFlags> flags = failure.IsTimeout() ? ReadManagerFlags(t.cluster()) : std::nullopt) {
-    if (std::string found = ManagerSettingAgainst(t.id(), t.creations(), *flags); !found.empty()) return found;
+    if (auto found = ManagerSettingAgainst(t.id(), t.creations(), *flags)) return found;
   }
   if (ListsBehaviour(kSpreadingOneClient, t.id()) || ListsBehaviour(kNeedingClientAddress, t.id())) {
     return ProxySettingAgainst(t.id(), ReadProxyConfiguration(t.cluster()));
   }
-  if (!DependsOnKubeletSetting(t.id())) return "";
+  if (!DependsOnKubeletSetting(t.id())) return std::nullopt;
   for (const Value& pod : pods) {
     const std::string node = pod["spec"]["nodeName"].str();
     if (node.empty()) continue;
     const Value all = ReadDirectly(t.cluster(), "/api/v1/nodes/" + node + "/proxy/configz");
-    if (std::string found = KubeletSettingAgainst(t.id(), all["kubeletconfig"]); !found.empty()) return found;
+    if (auto found = KubeletSettingAgainst(t.id(), all["kubeletconfig"])) return found;
   }
-  return "";
+  return std::nullopt;
 }
 
 }  // namespace kp::conformance

@@ -3,8 +3,6 @@
 #include <algorithm>
 
 #include "conformance/guest/direct_call.h"
-#include "reference/api/codecs/json.h"
-#include "reference/base/strings.h"
 
 namespace kp::conformance {
 namespace {
@@ -13,66 +11,55 @@ using api::Value;
 
 constexpr std::string_view kAdmissionApi = "/apis/admissionregistration.k8s.io/";
 
-// A default on which tests rely without being about it.
-struct ReliedDefault {
-  std::string_view resources;
-  std::string_view field;       // of the spec
-  std::string_view value;       // as JSON
-  std::string_view behaviours;  // parts of IDs
-};
-
-constexpr ReliedDefault kReliedDefaults[] = {
-    {"daemonsets deployments statefulsets", "revisionHistoryLimit", "10", "history revision rollback rolls-back"},
-    {"cronjobs", "concurrencyPolicy", R"("Allow")", "batch/cronjob/"},
-    {"cronjobs", "startingDeadlineSeconds", "null", "batch/cronjob/"},
-    {"cronjobs", "successfulJobsHistoryLimit", "3", "history"},
-    {"cronjobs", "failedJobsHistoryLimit", "1", "history"},
-    {"jobs", "backoffLimit", "6", "fail retr"},
-    {"jobs", "suspend", "false", "suspend batch/job/may-be-placed- validation/jobs/"},
-    {"poddisruptionbudgets", "unhealthyPodEvictionPolicy", "null", "unready-pods pods/budget/has-no-say-"},
-    {"pods", "enableServiceLinks", "true", "pods/environment/names-services"},
-    {"services", "loadBalancerClass", "null", "services/load-balancer/ validation/services/"},
-};
+// Clusters allocate these fields, or the probe pod has shown what admission adds to them.
+constexpr std::string_view kUncomparedFields[] = {
+    "clusterIP", "clusterIPs", "env",      "healthCheckNodePort", "imagePullSecrets", "ipFamilies",
+    "labels",    "nodePort",   "selector", "tolerations",         "volumeMounts",     "volumes"};
 
 bool Has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
-// Whether a comparison has found `value`, as a whole or in the last field that differs.
-bool IsLastDifference(const Value& value, const Value& expected, const Value& actual) {
-  if (actual == value) return !actual.is_null();
-  const api::Member* last = nullptr;
-  for (const api::Member& member : actual.members()) {
-    if (member.value != expected[member.key.text()]) last = &member;
-  }
-  return last != nullptr && IsLastDifference(value, expected[last->key.text()], last->value);
-}
+// One field of an object, as a test has sent it and as the cluster has stored it.
+struct StoredField {
+  Value sent;
+  Value made;
 
-// The name of a field that the test has not set, and whose value the failure quotes; "" if there is none.
-std::string QuotedField(std::string_view name, const Value& sent, const Value& made, const TestEnd& failure) {
-  if (sent.is_null() && IsLastDifference(made, failure.expected, failure.actual)) return std::string(name);
-  for (const api::Member& member : made.members()) {
-    std::string found = QuotedField(member.key.text(), sent[member.key.text()], member.value, failure);
-    if (!found.empty()) return found;
+  StoredField At(std::string_view key) const { return {sent[key], made[key]}; }
+  // Admission may have put containers of its own before those of the test.
+  StoredField Item(size_t index) const {
+    const auto items = made.items();
+    const auto named = std::ranges::find(items, sent[index]["name"], [](const Value& item) { return item["name"]; });
+    return {sent[index], sent[index].Has("name") && named != items.end() ? *named : made[index]};
   }
-  for (size_t i = 0; i < made.items().size(); ++i) {
-    if (std::string found = QuotedField(name, sent[i], made[i], failure); !found.empty()) return found;
-  }
-  return "";
-}
+};
 
-// The name of such a field that has another value in the created object; "" if there is none.
-std::string ReplacedDefault(std::string_view id, const Creation& creation) {
-  for (const ReliedDefault& row : kReliedDefaults) {
-    const bool applies =
-        std::ranges::count(Split(row.resources, ' '), creation.resource.plural) > 0 &&
-        std::ranges::any_of(Split(row.behaviours, ' '), [&](std::string_view part) { return Has(id, part); });
-    // The API server has another default then.
-    if (row.field == "backoffLimit" && creation.sent["spec"].Has("backoffLimitPerIndex")) continue;
-    if (applies && creation.sent["spec"][row.field].is_null() &&
-        api::ToJson(creation.made["spec"][row.field]) != row.value) {
-      return std::string(row.field);
+std::string FirstDifference(const std::string& path, const StoredField& observed, const StoredField& control) {
+  if (observed.made == control.made) return "";
+  if (observed.made.is_object() && control.made.is_object()) {
+    for (const auto& [key, value] : observed.made.members()) {
+      const std::string name(key.text());
+      if (std::ranges::contains(kUncomparedFields, name)) continue;
+      if (std::string found = FirstDifference(path + "." + name, observed.At(name), control.At(name)); !found.empty())
+        return found;
     }
+    return "";
   }
-  return "";
+  if (observed.made.is_array() && observed.made.size() == control.made.size()) {
+    for (size_t i = 0; i < observed.sent.items().size(); ++i) {
+      if (std::string found = FirstDifference(path + "[]", observed.Item(i), control.Item(i)); !found.empty())
+        return found;
+    }
+    return "";
+  }
+  // The two runs have other names and images, so only a change of those counts.
+  return observed.sent == control.sent || (observed.made != observed.sent && control.made == control.sent) ? path : "";
+}
+
+std::vector<StoredField> SpecsOf(const client::Resource& resource, const std::vector<Creation>& creations) {
+  std::vector<StoredField> specs;
+  for (const Creation& each : creations) {
+    if (each.resource == resource) specs.push_back({each.sent["spec"], each.made["spec"]});
+  }
+  return specs;
 }
 
 bool MatchesCreation(const Value& rules, const client::Resource& resource) {
@@ -88,27 +75,11 @@ bool MatchesCreation(const Value& rules, const client::Resource& resource) {
 }
 
 // Those of tests have the run's label.
-std::vector<Value> ForeignObjects(Context& t, std::string_view path) {
-  const Value list = ReadDirectly(t.cluster(), std::string(kAdmissionApi) + std::string(path));
-  std::vector<Value> items(list["items"].items().begin(), list["items"].items().end());
+std::vector<Value> ForeignItems(const api::ApiResult<Value>& list) {
+  if (!list.ok()) return {};
+  std::vector<Value> items((*list)["items"].items().begin(), (*list)["items"].items().end());
   std::erase_if(items, [](const Value& item) { return item["metadata"]["labels"].Has(kRunLabel); });
   return items;
-}
-
-std::string MutatorOf(Context& t, const client::Resource& resource) {
-  for (const Value& configuration : ForeignObjects(t, "v1/mutatingwebhookconfigurations")) {
-    for (const Value& webhook : configuration["webhooks"].items()) {
-      if (MatchesCreation(webhook["rules"], resource)) return "the webhook " + webhook["name"].str();
-    }
-  }
-  for (const std::string version : {"v1", "v1beta1", "v1alpha1"}) {
-    for (const Value& policy : ForeignObjects(t, version + "/mutatingadmissionpolicies")) {
-      if (MatchesCreation(policy["spec"]["matchConstraints"]["resourceRules"], resource)) {
-        return "the MutatingAdmissionPolicy " + policy["metadata"]["name"].str();
-      }
-    }
-  }
-  return "";
 }
 
 }  // namespace
@@ -133,18 +104,34 @@ Value WithoutAddedKeys(Value map, const Value& expected, const std::vector<Creat
   return map.empty() && expected.is_null() ? expected : map;
 }
 
-std::string MutationOfDefault(Context& t, const TestEnd& failure) {
-  const bool checks_defaults = Has(t.id(), "default") || t.id().starts_with("validation/");
-  for (const Creation& creation : t.creations()) {
-    if (creation.made["spec"].is_null()) continue;
-    std::string field = ReplacedDefault(t.id(), creation);
-    if (field.empty() && checks_defaults) {
-      field = QuotedField("spec", creation.sent["spec"], creation.made["spec"], failure);
+std::optional<std::string> MutatorOf(Context& t, const client::Resource& resource) {
+  bool is_complete = true;
+  const auto list = [&](const std::string& path) {
+    const api::ApiResult<Value> response = CallDirectly(t.cluster(), {.target = std::string(kAdmissionApi) + path});
+    is_complete = is_complete && (response.ok() || response.error().IsNotFound());
+    return ForeignItems(response);
+  };
+  for (const Value& configuration : list("v1/mutatingwebhookconfigurations")) {
+    for (const Value& webhook : configuration["webhooks"].items()) {
+      if (MatchesCreation(webhook["rules"], resource)) return webhook["name"].str();
     }
-    if (field.empty()) continue;
-    if (const std::string mutator = MutatorOf(t, creation.resource); !mutator.empty()) {
-      return mutator + " changes new " + creation.resource.plural + ", and may have set " + field;
+  }
+  for (const std::string version : {"v1", "v1beta1", "v1alpha1"}) {
+    for (const Value& policy : list(version + "/mutatingadmissionpolicies")) {
+      if (MatchesCreation(policy["spec"]["matchConstraints"]["resourceRules"], resource))
+        return policy["metadata"]["name"].str();
     }
+  }
+  return is_complete ? std::optional<std::string>("") : std::nullopt;
+}
+
+std::string FieldStoredDifferently(const client::Resource& resource, const std::vector<Creation>& observed,
+                                   const std::vector<Creation>& control) {
+  const std::vector<StoredField> own = SpecsOf(resource, observed);
+  const std::vector<StoredField> others = SpecsOf(resource, control);
+  for (size_t i = 0; i < std::min(own.size(), others.size()); ++i) {
+    if (own[i].made.is_null() || others[i].made.is_null()) continue;  // a refusal
+    if (std::string found = FirstDifference("spec", own[i], others[i]); !found.empty()) return found;
   }
   return "";
 }

@@ -1,7 +1,7 @@
-// Changes that the cluster's own mutating webhooks and policies make to the objects of tests. admission_effects.h has
-// those to pods.
+// Changes that the cluster's own mutating webhooks and policies make to the objects of tests.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,8 +17,13 @@ bool IsKeyOfKubernetes(std::string_view key);
 // has them.
 api::Value WithoutAddedKeys(api::Value map, const api::Value& expected, const std::vector<Creation>& creations);
 
-// The webhook or policy that may have replaced a default which the failure quotes, or on which the test relies, as a
-// clause; "" if there is none.
-std::string MutationOfDefault(Context& t, const TestEnd& failure);
+// Returns the name of a webhook or policy that may change new objects of the resource, "" if there is none, and nothing
+// if the user may not list them.
+std::optional<std::string> MutatorOf(Context& t, const client::Resource& resource);
+
+// Returns the path of a field that two runs of a test have sent alike, and that their clusters have stored
+// differently; "" if there is none.
+std::string FieldStoredDifferently(const client::Resource& resource, const std::vector<Creation>& observed,
+                                   const std::vector<Creation>& control);
 
 }  // namespace kp::conformance

@@ -349,33 +349,49 @@ std::optional<TestResult> GuestRun::Judge(size_t index, TestResult result, Endin
     reports::PutExcuse(result, "--job-timeout includes the faults and the recovery" + std::string(kMayBeWhy));
     return result;
   }
-  const bool hit_obstacle = result.timed_out && !result.failure.empty();
-  if (result.outcome != Outcome::kFail && !hit_obstacle) return result;
-  if (expected_.contains(result.id) && !hit_obstacle) return result;
-  has_unchecked_failure_ = true;
-  if (!result.timed_out && !hit_obstacle) {
-    failures_in_spares_ += had_spare ? 1 : 0;
-    return result;
-  }
+  const bool has_failed = result.outcome == Outcome::kFail || !result.failure.empty();
+  if (has_failed && is_known_(result)) return result;
+  const bool is_set_aside = result.outcome == Outcome::kNotApplicable;
+  has_unchecked_failure_ = has_unchecked_failure_ || (has_failed && (!is_set_aside || result.timed_out));
+  failures_in_spares_ += had_spare && result.outcome == Outcome::kFail && !result.timed_out ? 1 : 0;
   // No test starts during the check, so that the cluster has less and less to do.
-  if (!last_check_ || cluster_.env().Now() - *last_check_ > kBetweenHealthChecks) FindOutage();
-  if (!outages_.empty() || hit_obstacle || !meter_) return result;
-  // A backlog of the namespace controller delays no other test.
-  const bool deletes_namespaces = tests_.at(index)->area() == "namespaces";
+  if (result.timed_out && (!last_check_ || cluster_.env().Now() - *last_check_ > kBetweenHealthChecks)) FindOutage();
+  if (!outages_.empty() || is_set_aside) return result;
   // The meter sees only the shared cluster. Each wait of a test has a shorter deadline, and would have failed by
   // itself.
   const bool has_starved = ending == Ending::kKilledAtDeadline && options_.has_own_cluster(*tests_.at(index));
-  const std::string evidence =
-      has_starved ? "its time, which includes the start of its own cluster, ran out"
-                  : OverloadDuring(deletes_namespaces ? AllReactions() : Undisturbed(meter_->times()), began, ended);
-  if (evidence.empty()) return result;
-  result.outcome = Outcome::kInconclusive;
-  reports::PutExcuse(result, "the cluster was overloaded" + std::string(kMayBeWhy));
-  result.message += "\nmeasured during the test: " + evidence;
-  if (first_attempt != repeated_.end()) return result;
+  const std::string overload = !result.timed_out ? ""
+                               : has_starved     ? "its time, which includes the start of its own cluster, ran out"
+                                                 : OverloadFor(*tests_.at(index), began, ended);
+  if (!overload.empty() && result.reason != reports::Reason::kAccident) {
+    result.outcome = Outcome::kInconclusive;
+    result.reason = reports::Reason::kAccident;
+    reports::PutExcuse(result, "the cluster was overloaded" + std::string(kMayBeWhy));
+    result.message += "\nmeasured during the test: " + overload;
+  }
+  // The control for an accident is another attempt. Injected faults are meant to take some answers.
+  const bool is_accident = result.reason == reports::Reason::kAccident && (has_failed || !options_.has_faults);
+  if (!is_accident || first_attempt != repeated_.end()) return result;
   repeated_[index] = result.message;
   waiting_.push_back(index);
   return std::nullopt;
+}
+
+// Only the reactions that the test waits for count. A slow write of the meter's ReplicaSet says nothing about a test
+// with pods, which the meter's own pod shows better.
+std::string GuestRun::OverloadFor(const Entry& entry, Time from, Time to) const {
+  ReactionTimes times = AllReactions();
+  std::erase_if(times, [&](const ReactionTime& time) {
+    switch (time.reaction) {
+      case Reaction::kWrite: return RunsPods(entry);
+      case Reaction::kController: return false;
+      case Reaction::kScheduling: return !NeedsScheduler(entry);
+      case Reaction::kPodStart: return !RunsPods(entry);
+      case Reaction::kNamespaceDeletion: return entry.area() != "namespaces";
+    }
+    std::unreachable();
+  });
+  return OverloadDuring(times, from, to);
 }
 
 void GuestRun::CheckFailures() {
@@ -389,7 +405,7 @@ void GuestRun::Finish() {
               std::to_string(census_->most_pods()) + " pods\n";
   if (!repeated_.empty()) {
     summary_ +=
-        "tests that ran again after a timeout on the overloaded cluster: " + std::to_string(repeated_.size()) + "\n";
+        "tests that ran again after an overload or another accident: " + std::to_string(repeated_.size()) + "\n";
   }
   if (failures_in_spares_ > 0 && !options_.is_disposable) {
     summary_ += "tests that failed in a namespace of an earlier test: " + std::to_string(failures_in_spares_) +

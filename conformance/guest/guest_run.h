@@ -68,8 +68,8 @@ class GuestRun {
   void Begin(const std::map<size_t, const Entry*>& tests, const std::vector<const Entry*>& selection);
   // Further tests of the same selection, such as those of the next seed.
   void Add(const std::map<size_t, const Entry*>& tests);
-  // A known deviation explains a failure of this behaviour, which then causes neither a health check nor a repetition.
-  void ExpectFailure(const std::string& id) { expected_.insert(id); }
+  // A failure that a known deviation explains causes neither a health check nor a repetition.
+  void ExpectFailures(std::function<bool(const reports::TestResult&)> is_known) { is_known_ = std::move(is_known); }
   // Lets the measurements progress; call it several times a second. Returns whether tests are still waiting.
   bool Poll();
   // The test that may start now.
@@ -89,6 +89,8 @@ class GuestRun {
   // Whether an outage keeps the test from running.
   bool IsBlocked(const Entry& entry) const;
   bool WasBlocked(size_t index) const { return tests_.contains(index) && IsBlocked(*tests_.at(index)); }
+  // After Begin. It is null if the user may not create it.
+  const ProbeSite* site() const { return site_ && site_->ok() ? &**site_ : nullptr; }
   bool has_outage() const { return !outages_.empty(); }
   bool has_unchecked_failure() const { return has_unchecked_failure_; }
   // After Begin. It completes "waiting for ...".
@@ -102,6 +104,7 @@ class GuestRun {
   HealthCheckOptions CheckOptions() const;
   ReactionTimes Undisturbed(ReactionTimes times) const;
   ReactionTimes AllReactions() const;
+  std::string OverloadFor(const Entry& entry, Time from, Time to) const;
   bool HasRoomForNamespace() const;
   bool RunsAlone(const Entry& entry) const;
   bool MayStart(const Entry& entry) const;
@@ -118,7 +121,7 @@ class GuestRun {
   std::deque<size_t> waiting_;
   std::map<size_t, Time> running_;          // since when
   std::map<size_t, std::string> repeated_;  // why the first attempt had no verdict
-  std::set<std::string> expected_;
+  std::function<bool(const reports::TestResult&)> is_known_ = [](const reports::TestResult&) { return false; };
   std::vector<std::string> spares_;
   std::set<size_t> in_spares_;  // the running tests that have one
   int failures_in_spares_ = 0;

@@ -188,7 +188,7 @@ TEST_F(GuestRunTest, ATimeoutUnderLoadIsRepeatedOnceAndThenInconclusive) {
 }
 
 TEST_F(GuestRunTest, AnExpectedTimeoutIsNotRepeatedUnderLoad) {
-  guest_.ExpectFailure(pods_.id);
+  guest_.ExpectFailures([](const TestResult&) { return true; });
   EXPECT_EQ(RunTests(pods_, 1, TimesOutUnderLoad).back().outcome, Outcome::kFail);
   EXPECT_EQ(attempts_, 1);
   EXPECT_EQ(guest_.health().nodes, 0);

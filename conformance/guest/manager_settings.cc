@@ -90,10 +90,11 @@ double ToleranceOf(const ManagerFlags& flags) {
 }
 
 // The metrics of the tests are at least two thirds off their targets, and a test waits a minute for each change.
-std::string AutoscalerSetting(const ManagerFlags& flags) {
+std::optional<reports::Lack> AutoscalerSetting(const ManagerFlags& flags) {
   const Result<Duration> period = ParseDuration(ValueOfFlag(flags, kSyncPeriodFlag));
   const char* name = ToleranceOf(flags) > 0.65 ? kToleranceFlag : period.ok() && *period > 30s ? kSyncPeriodFlag : "";
-  return *name == '\0' ? "" : "the controller manager runs with --" + (name + ("=" + ValueOfFlag(flags, name)));
+  if (*name == '\0') return std::nullopt;
+  return reports::Inferred(name, "the controller manager runs with --" + (name + ("=" + ValueOfFlag(flags, name))));
 }
 
 }  // namespace
@@ -134,15 +135,18 @@ std::optional<ManagerFlags> ReadManagerFlags(fixtures::Cluster& cluster) {
   return std::nullopt;
 }
 
-std::string ManagerSettingAgainst(std::string_view id, const std::vector<Creation>& creations,
-                                  const ManagerFlags& flags) {
+std::optional<reports::Lack> ManagerSettingAgainst(std::string_view id, const std::vector<Creation>& creations,
+                                                   const ManagerFlags& flags) {
   const std::string list = ValueOfFlag(flags, "controllers");
   for (const OptionalController& controller : kOptionalControllers) {
     if (IsNeeded(controller, id, creations) && IsDisabled(controller, list)) {
-      return "the controller manager's --controllers disables the " + std::string(controller.name);
+      const std::string name(controller.name);
+      return reports::Inferred("controller/" + (controller.alias.empty() ? name : std::string(controller.alias)),
+                               "the controller manager's --controllers disables the " + name);
     }
   }
-  return id.starts_with("autoscaling/") && !id.starts_with("autoscaling/object/") ? AutoscalerSetting(flags) : "";
+  return id.starts_with("autoscaling/") && !id.starts_with("autoscaling/object/") ? AutoscalerSetting(flags)
+                                                                                  : std::nullopt;
 }
 
 bool MayTolerateLessThan(const std::optional<ManagerFlags>& flags, double tolerance) {

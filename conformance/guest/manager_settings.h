@@ -20,9 +20,9 @@ std::optional<ManagerFlags> ReadManagerFlags(fixtures::Cluster& cluster);
 // Nothing if the pod does not start kube-controller-manager directly.
 std::optional<ManagerFlags> ManagerFlagsOf(const api::Value& pod);
 
-// The flag that explains why a test has timed out, as a clause; "" if there is none.
-std::string ManagerSettingAgainst(std::string_view id, const std::vector<Creation>& creations,
-                                  const ManagerFlags& flags);
+// The flag that may explain why a test has timed out, as reports::Inferred makes it.
+std::optional<reports::Lack> ManagerSettingAgainst(std::string_view id, const std::vector<Creation>& creations,
+                                                   const ManagerFlags& flags);
 
 // These are false only if the flags are known and rule it out.
 bool MayTolerateLessThan(const std::optional<ManagerFlags>& flags, double tolerance);

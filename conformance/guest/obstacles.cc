@@ -2,15 +2,11 @@
 
 #include <algorithm>
 
-#include "conformance/guest/add_ons.h"
-#include "conformance/guest/admission_effects.h"
+#include "conformance/guest/behaviour_list.h"
 #include "conformance/guest/collected_pods.h"
 #include "conformance/guest/component_settings.h"
 #include "conformance/guest/direct_call.h"
-#include "conformance/guest/foreign_mutations.h"
-#include "conformance/guest/foreign_writers.h"
-#include "conformance/guest/namespace_level.h"
-#include "conformance/guest/refusal.h"
+#include "conformance/guest/sidecars.h"
 #include "conformance/test_image.h"
 #include "reference/api/quantity.h"
 #include "reference/base/strings.h"
@@ -23,30 +19,12 @@ using api::Value;
 // Events by which a pod loses its node to others: the node controller's, the scheduler's and those of autoscalers.
 constexpr std::string_view kTaken[] = {"NodeNotReady", "Preempted", "ScaleDown"};
 
-// Behaviours whose pods accept connections from pods, from an Ingress controller or from the API server.
-constexpr std::string_view kServing[] = {"api/aggregation/",
-                                         "api/conversion/",
-                                         "api/kubectl/scale-of-a-controller-that-serves",
-                                         "api/webhook/",
-                                         "apps/replicaset/each-replica-serves",
-                                         "apps/replicationcontroller/each-replica-serves",
-                                         "autoscaling/rates/",
-                                         "autoscaling/replicas/",
-                                         "pods/hooks/",
-                                         "pods/host-port/",
-                                         "pods/network/",
-                                         "services/dual-stack/",
-                                         "services/ingress/",
-                                         "services/load-balancer/",
-                                         "services/proxy/",
-                                         "services/traffic/"};
-constexpr size_t kMostTemplates = 5;
+// Behaviours that depend on the addresses and ports of traffic, which the proxy of a service mesh changes.
+constexpr std::string_view kOfTraffic =
+    "pods/host-port/ pods/network/ pods/probes/ properties/network/policies services/policies/ services/proxy/ "
+    "services/traffic/";
 
 bool Has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
-
-bool IsAboutPolicies(std::string_view id) {
-  return id.starts_with("services/policies/") || id == "properties/network/policies";
-}
 
 // Empty if the user may not list them.
 std::vector<Value> All(Context& t, const client::Resource& resource) {
@@ -55,13 +33,6 @@ std::vector<Value> All(Context& t, const client::Resource& resource) {
 }
 
 std::string NameIn(const Value& object) { return object["metadata"]["name"].str(); }
-
-// What somebody else has put into the test's namespace.
-std::vector<Value> Foreign(Context& t, const client::Resource& resource) {
-  std::vector<Value> found = All(t, resource);
-  std::erase_if(found, [&](const Value& object) { return HasCreated(t.creations(), resource, NameIn(object)); });
-  return found;
-}
 
 bool ToleratesOwnNodes(const Value& pod) {
   return std::ranges::any_of(pod["spec"]["tolerations"].items(), [](const Value& toleration) {
@@ -101,52 +72,17 @@ bool LacksRoom(std::string_view id, std::string_view message) {
   });
 }
 
-// A policy isolates pods in a direction unless it has a rule that allows everything.
-bool Isolates(const Value& policy, std::string_view type, const std::vector<Value>& pods) {
-  const Value& spec = policy["spec"];
-  const auto is_selected = [&](const Value& pod) {
-    return std::ranges::all_of(spec["podSelector"]["matchLabels"].members(), [&](const api::Member& label) {
-      return pod["metadata"]["labels"][label.key.text()] == label.value;
-    });
-  };
-  return std::ranges::count(spec["policyTypes"].items(), Value(type)) > 0 && std::ranges::any_of(pods, is_selected) &&
-         std::ranges::none_of(spec[Lower(type)].items(), [](const Value& rule) { return rule.empty(); });
+// A container that waits for its pod's sandbox, volumes or init containers is not the cause.
+bool IsUnready(const Value& status) {
+  const std::string_view reason = status["state"]["waiting"]["reason"].AsString();
+  if (!reason.empty()) return reason != "ContainerCreating" && reason != "PodInitializing";
+  return status["state"].Has("running") && !status["ready"].AsBool();
 }
 
-// A policy drops packets. It cannot make a server give another answer, except that a proxy reports its backend's
-// absence.
-bool IsWrongAnswer(const TestEnd& failure) { return failure.reason != reports::Reason::kTimeout; }
-
-// What the test has created, and dry runs that show what admission does to the pods of its workloads.
-std::vector<Creation> WithPodsOfWorkloads(Context& t) {
-  std::vector<Creation> all = t.creations();
-  for (const Creation& creation : t.creations()) {
-    const Value pod = PodTemplateOf(creation);
-    if (pod.is_null() || all.size() == t.creations().size() + kMostTemplates) continue;
-    const api::ApiResult<Value> made = DryRunPod(t.cluster(), t.ns(), pod);
-    all.push_back({client::kPods, pod, made.ok() ? *made : Value(), made.ok() ? "" : made.error().message(), true});
-  }
-  return all;
-}
-
-bool EnforcesNetworkPolicies(Context& t) {
-  try {
-    return IsAboutPolicies(t.id()) || !IgnoresNetworkPolicies(t, TestNodes());
-  } catch (const TestEnd&) {
-    return true;  // only a connection that gets through shows the opposite
-  }
-}
-
-reports::Lack ConfigurationAgainst(Context& t, const TestEnd& failure, const std::vector<Value>& pods) {
-  if (std::string found = SettingAgainst(t, failure, pods); !found.empty()) return found;
-  if (std::string found = ForeignWriterAgainst(t, failure); !found.empty() || !t.HasNamespace())
-    return {reports::Reason::kForeignWriter, found};
-  const FailedTest test{
-      t.id(), failure, WithPodsOfWorkloads(t), pods, All(t, client::kNodes), !Foreign(t, client::kLimitRanges).empty()};
-  if (std::string found = EffectOfAdmission(test); !found.empty()) return found;
-  if (std::string found = MutationOfDefault(t, failure); !found.empty()) return found;
-  const std::string policy = ObstacleOfNetworkPolicies(t.id(), failure, Foreign(t, client::kNetworkPolicies), pods);
-  return !policy.empty() && EnforcesNetworkPolicies(t) ? policy : "";
+bool RedirectsTraffic(const Value& container) {
+  const std::string_view name = container["name"].AsString();
+  return name == "istio-proxy" || name == "linkerd-proxy" ||
+         std::ranges::contains(container.At({"securityContext", "capabilities", "add"}).items(), Value("NET_ADMIN"));
 }
 
 }  // namespace
@@ -194,34 +130,48 @@ std::string ObstacleOfPods(std::string_view id, const std::vector<Value>& pods) 
   return "";
 }
 
-std::string ObstacleOfNetworkPolicies(std::string_view id, const TestEnd& failure, const std::vector<Value>& policies,
-                                      const std::vector<Value>& pods) {
-  const bool serves = std::ranges::any_of(kServing, [&](std::string_view each) { return id.starts_with(each); });
-  const bool asks = serves || id.starts_with("services/dns/");
-  for (const Value& policy : policies) {
-    const bool blocks = (serves && Isolates(policy, "Ingress", pods)) || (asks && Isolates(policy, "Egress", pods));
-    // Policies add up, so any other one changes what those of the test allow.
-    if (IsAboutPolicies(id) || (blocks && !IsWrongAnswer(failure))) {
-      return "the NetworkPolicy " + NameIn(policy) + ", which the test did not create, applies to its pods";
+std::string UnreadySidecar(const std::set<std::string>& injected, const std::vector<Value>& pods) {
+  for (const Value& pod : pods) {
+    for (const char* list : {"containerStatuses", "initContainerStatuses"}) {
+      for (const Value& status : pod["status"][list].items()) {
+        const std::string name = status["name"].str();
+        if (injected.contains(name) && IsUnready(status) && !pod["metadata"].Has("deletionTimestamp"))
+          return "the container " + name + " that admission adds is not ready in pod " + NameIn(pod);
+      }
     }
   }
   return "";
 }
 
-std::optional<TestEnd> ObstacleOf(Context& t, const TestEnd& failure) {
-  using Kind = TestEnd::Kind;
+bool MayBeOfMesh(std::string_view id, const std::set<std::string>& injected, const std::vector<Value>& pods) {
+  const auto is_proxy = [&](const Value& each) {
+    return injected.contains(each["name"].str()) && RedirectsTraffic(each);
+  };
+  return ListsBehaviour(kOfTraffic, id) && std::ranges::any_of(pods, [&](const Value& pod) {
+           return std::ranges::any_of(pod["spec"]["containers"].items(), is_proxy) ||
+                  std::ranges::any_of(pod["spec"]["initContainers"].items(), is_proxy);
+         });
+}
+
+std::optional<reports::Lack> SuspectedCause(Context& t, const TestEnd& failure) {
+  using reports::Lack;
+  constexpr reports::Reason kAccident = reports::Reason::kAccident;
   for (const StepRecord& step : t.steps()) {
-    if (step.reason == reports::Reason::kRelayLost) return TestEnd{Kind::kInconclusive, step.text};
+    if (step.reason == reports::Reason::kRelayLost) return Lack(kAccident, step.text);
   }
   const std::vector<Value> pods = t.HasNamespace() ? All(t, client::kPods) : std::vector<Value>();
-  if (const reports::Lack found = ConfigurationAgainst(t, failure, pods); !found.message.empty())
-    return TestEnd{Kind::kInapplicable, found.message, found.reason};
+  if (std::optional<Lack> setting = SettingAgainst(t, failure, pods)) return setting;
   if (!t.HasNamespace()) return std::nullopt;
-  std::string accident = ObstacleInEvents(t.id(), failure, All(t, client::kEvents), pods);
+  const std::vector<Value> events = All(t, client::kEvents);
+  const std::set<std::string>& injected = InjectedSidecars().names;
+  std::string accident = ObstacleInEvents(t.id(), failure, events, pods);
   if (accident.empty()) accident = ObstacleOfPods(t.id(), pods);
-  if (accident.empty()) accident = CollectedPod(t, failure, pods, All(t, client::kEvents));
-  if (accident.empty()) return std::nullopt;
-  return TestEnd{Kind::kInconclusive, accident};
+  if (accident.empty() && failure.IsTimeout()) accident = UnreadySidecar(injected, pods);
+  if (!accident.empty()) return Lack(kAccident, accident);
+  if (const std::string pod = CollectedPod(t, failure, pods, events); !pod.empty())
+    return Lack(kAccident, pod, "terminated-pod-gc-threshold");
+  if (!MayBeOfMesh(t.id(), injected, pods)) return std::nullopt;
+  return reports::Inferred("service-mesh", "an injected proxy redirects the traffic of the test's pods");
 }
 
 }  // namespace kp::conformance

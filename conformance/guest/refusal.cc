@@ -83,12 +83,30 @@ std::string PolicyIn(const std::string& message) {
   return "";
 }
 
+bool IsRefusalByKubernetes(std::string_view message) {
+  const auto is_said = [&](std::string_view words) { return message.contains(words); };
+  return is_said("violates PodSecurity") || std::ranges::any_of(kQuotaRefusals, is_said) ||
+         std::ranges::any_of(kLimitRefusals, is_said);
+}
+
 bool IsRefusalAfterValidation(std::string_view message) {
-  const auto is_said = [&](std::string_view words) { return message.find(words) != std::string_view::npos; };
-  return is_said("violates PodSecurity") || is_said("ValidatingAdmissionPolicy '") ||
-         std::ranges::any_of(kQuotaRefusals, is_said) || std::ranges::any_of(kLimitRefusals, is_said) ||
-         std::ranges::any_of(kPlugins,
-                             [&](const Plugin& each) { return each.follows_validation && is_said(each.words); });
+  const auto is_said = [&](const Plugin& each) { return each.follows_validation && message.contains(each.words); };
+  return IsRefusalByKubernetes(message) || message.contains("ValidatingAdmissionPolicy '") ||
+         std::ranges::any_of(kPlugins, is_said);
+}
+
+bool ExceedsDefaultLimit(const Creation& creation) {
+  for (const char* list : {"containers", "initContainers"}) {
+    for (const api::Value& container : creation.sent["spec"][list].items()) {
+      const api::Value& resources = container["resources"];
+      for (const api::Member& request : resources["requests"].members()) {
+        // Source: validateResourceRequirements, pkg/apis/core/validation/validation.go.
+        const std::string words = "must be less than or equal to " + std::string(request.key.text()) + " limit";
+        if (!resources["limits"].Has(request.key.text()) && creation.refusal.contains(words)) return true;
+      }
+    }
+  }
+  return false;
 }
 
 bool HasCreated(const std::vector<Creation>& own, const client::Resource& resource, std::string_view name) {

@@ -46,6 +46,13 @@ std::string ForeignPolicyIn(const std::string& message, std::string_view id, con
 // plugin. The API server validates an object before any of them sees it.
 bool IsRefusalAfterValidation(std::string_view message);
 
+// Whether the message quotes a refusal by Pod Security, a quota or a LimitRange, which Kubernetes itself decides.
+bool IsRefusalByKubernetes(std::string_view message);
+
+// Whether a pod was refused because a request exceeds a limit that the pod did not have, which is a LimitRange's
+// default.
+bool ExceedsDefaultLimit(const Creation& creation);
+
 // Whether the test has stored an object of the resource, with this name unless it is empty.
 bool HasCreated(const std::vector<Creation>& own, const client::Resource& resource, std::string_view name = "");
 // The template from which a controller creates pods for a stored workload; null for any other object.

@@ -3,9 +3,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "conformance/runner.h"
-#include "fixtures/backends/simulated/sim_cluster.h"
-
 namespace kp::conformance {
 namespace {
 
@@ -75,22 +72,6 @@ TEST(IsPassing, IsWhatAnotherTryMayChange) {
   EXPECT_FALSE(IsPassing(ApiStatus::InternalError("it cannot be done")));
   EXPECT_TRUE(IsPassing(ApiStatus(403, "Forbidden", "status unknown for quota: company, resources: pods")));
   EXPECT_FALSE(IsPassing(ApiStatus(409, "Conflict", "")));
-}
-
-TEST(RunJob, GivesNoVerdictWhereSomethingWasInTheWay) {
-  fixtures::SimCluster cluster({.seed = 1, .nodes = 0});
-  ASSERT_TRUE(cluster.AwaitReady(30s));
-  Job job;
-  job.behaviour = {.id = "a/b/c", .body = [](Context& t) { t.Fail("it is wrong"); }};
-  EXPECT_EQ(RunJob(job, cluster).outcome, reports::Outcome::kFail);
-  job.obstacle = [](Context&, const TestEnd&) { return std::optional<TestEnd>(); };
-  EXPECT_EQ(RunJob(job, cluster).outcome, reports::Outcome::kFail) << "nothing was";
-  job.obstacle = [](Context&, const TestEnd&) { return TestEnd{Kind::kInconclusive, "no node has room"}; };
-  const reports::TestResult result = RunJob(job, cluster);
-  EXPECT_EQ(result.outcome, reports::Outcome::kInconclusive);
-  EXPECT_EQ(result.message, "no node has room; this may be why the test failed: it is wrong");
-  job.obstacle = [](Context&, const TestEnd& failure) { return TestEnd{Kind::kInapplicable, failure.message}; };
-  EXPECT_EQ(RunJob(job, cluster).outcome, reports::Outcome::kNotApplicable);
 }
 
 }  // namespace

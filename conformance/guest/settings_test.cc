@@ -14,6 +14,8 @@ using testing::HasSubstr;
 
 Value FromYaml(const std::string& text) { return *api::ParseYaml(text); }
 
+std::string WordsOf(const std::optional<reports::Lack>& setting) { return setting ? setting->message : ""; }
+
 ManagerFlags FlagsOfManager(const std::string& arguments) {
   const std::string container = "{command: [/usr/local/bin/kube-controller-manager], args: [" + arguments + "]}";
   return ManagerFlagsOf(FromYaml("spec: {containers: [" + container + "]}")).value_or(ManagerFlags());
@@ -21,22 +23,23 @@ ManagerFlags FlagsOfManager(const std::string& arguments) {
 
 TEST(KubeletSettings, IncludeAFeatureGateThatIsOff) {
   const api::Value off = api::Value().With({"featureGates", "InPlacePodVerticalScaling"}, false);
-  EXPECT_EQ(KubeletSettingAgainst("pods/resize/containers-run-on", off),
+  EXPECT_EQ(WordsOf(KubeletSettingAgainst("pods/resize/containers-run-on", off)),
             "the kubelet's feature gate InPlacePodVerticalScaling is off");
-  EXPECT_EQ(KubeletSettingAgainst("pods/resize/containers-run-on", api::Value()), "");
-  EXPECT_EQ(KubeletSettingAgainst("pods/logs/are-what-a-container-wrote", off), "");
+  EXPECT_EQ(WordsOf(KubeletSettingAgainst("pods/resize/containers-run-on", api::Value())), "");
+  EXPECT_EQ(WordsOf(KubeletSettingAgainst("pods/logs/are-what-a-container-wrote", off)), "");
 }
 
 TEST(ManagerSettings, ExplainOnlyTestsThatNeedADisabledController) {
   const std::vector<Creation> cron = {{client::kCronJobs, {}, {}, ""}};
   for (const char* off : {"'--controllers=*,-cronjob'", "--controllers, '*,-cronjob-controller'", "--controllers=job",
                           "'--controllers=*', --controllers=-cronjob"}) {
-    EXPECT_THAT(ManagerSettingAgainst("batch/cronjob/a", cron, FlagsOfManager(off)), HasSubstr("cronjob-controller"));
-    EXPECT_EQ(ManagerSettingAgainst("gc/workload/a", {}, FlagsOfManager(off)), "") << off;
-    EXPECT_EQ(ManagerSettingAgainst("apps/deployment/a", cron, FlagsOfManager(off)), "") << off;
+    EXPECT_THAT(WordsOf(ManagerSettingAgainst("batch/cronjob/a", cron, FlagsOfManager(off))),
+                HasSubstr("cronjob-controller"));
+    EXPECT_EQ(WordsOf(ManagerSettingAgainst("gc/workload/a", {}, FlagsOfManager(off))), "") << off;
+    EXPECT_EQ(WordsOf(ManagerSettingAgainst("apps/deployment/a", cron, FlagsOfManager(off))), "") << off;
   }
   for (const char* on : {"", "'--controllers=*,tokencleaner'", "'--controllers=cronjob,-cronjob'"}) {
-    EXPECT_EQ(ManagerSettingAgainst("batch/cronjob/a", cron, FlagsOfManager(on)), "") << on;
+    EXPECT_EQ(WordsOf(ManagerSettingAgainst("batch/cronjob/a", cron, FlagsOfManager(on))), "") << on;
   }
   EXPECT_FALSE(ManagerFlagsOf(FromYaml("spec: {containers: [{command: [bash, -c, exec kube-controller-manager]}]}")));
 }
@@ -44,7 +47,7 @@ TEST(ManagerSettings, ExplainOnlyTestsThatNeedADisabledController) {
 TEST(ManagerSettings, IncludeThoseOfTheAutoscaler) {
   const std::string flag = "--horizontal-pod-autoscaler-";
   const auto against = [&](const std::string& rest) {
-    return ManagerSettingAgainst("autoscaling/replicas/a", {}, FlagsOfManager(flag + rest));
+    return WordsOf(ManagerSettingAgainst("autoscaling/replicas/a", {}, FlagsOfManager(flag + rest)));
   };
   EXPECT_THAT(against("sync-period=2m"), HasSubstr(flag + "sync-period=2m"));
   EXPECT_THAT(against("tolerance=0.9"), HasSubstr(flag + "tolerance=0.9"));
@@ -90,19 +93,36 @@ TEST(ComponentSettings, IncludeFeatureGatesThatAreOff) {
       "apiserver_admission_controller_admission_duration_seconds_count{name=\"Priority\"} 1\n"
       "kubernetes_feature_enabled{name=\"WatchList\",stage=\"BETA\"} 0\n"
       "kubernetes_feature_enabled{name=\"JobManagedBy\",stage=\"BETA\"} 1\n";
-  EXPECT_THAT(ApiserverSettingAgainst("api/watch/bookmark-ends-the-initial-events", metrics), HasSubstr("WatchList"));
-  EXPECT_EQ(ApiserverSettingAgainst("api/watch/resumes-from-any-version", metrics), "");
-  EXPECT_EQ(ApiserverSettingAgainst("batch/job/leaves-jobs-of-other-controllers", metrics), "");
-  EXPECT_EQ(ApiserverSettingAgainst("pods/volumes/show-an-image", metrics), "") << "the server does not list the gate";
+  EXPECT_THAT(WordsOf(ApiserverSettingAgainst("api/watch/bookmark-ends-the-initial-events", metrics)),
+              HasSubstr("WatchList"));
+  EXPECT_EQ(WordsOf(ApiserverSettingAgainst("api/watch/resumes-from-any-version", metrics)), "");
+  EXPECT_EQ(WordsOf(ApiserverSettingAgainst("batch/job/leaves-jobs-of-other-controllers", metrics)), "");
+  EXPECT_EQ(WordsOf(ApiserverSettingAgainst("pods/volumes/show-an-image", metrics)), "")
+      << "the server does not list the gate";
 }
 
 TEST(ComponentSettings, IncludeThoseOfTheProxyInItsMode) {
   constexpr char kSpreading[] = "services/traffic/affinity-can-be-switched";
-  EXPECT_THAT(ProxySettingAgainst(kSpreading, FromYaml("{mode: ipvs, ipvs: {scheduler: sh}}")), HasSubstr("scheduler"));
-  EXPECT_EQ(ProxySettingAgainst(kSpreading, FromYaml("{mode: iptables, ipvs: {scheduler: sh}}")), "");
+  EXPECT_THAT(WordsOf(ProxySettingAgainst(kSpreading, FromYaml("{mode: ipvs, ipvs: {scheduler: sh}}"))),
+              HasSubstr("scheduler"));
+  EXPECT_EQ(WordsOf(ProxySettingAgainst(kSpreading, FromYaml("{mode: iptables, ipvs: {scheduler: sh}}"))), "");
   constexpr char kPolicy[] = "services/policies/allow-what-is-behind-a-service";
-  EXPECT_THAT(ProxySettingAgainst(kPolicy, FromYaml("iptables: {masqueradeAll: true}")), HasSubstr("masqueradeAll"));
-  EXPECT_EQ(ProxySettingAgainst(kPolicy, FromYaml("{mode: nftables, iptables: {masqueradeAll: true}}")), "");
+  EXPECT_THAT(WordsOf(ProxySettingAgainst(kPolicy, FromYaml("iptables: {masqueradeAll: true}"))),
+              HasSubstr("masqueradeAll"));
+  EXPECT_EQ(WordsOf(ProxySettingAgainst(kPolicy, FromYaml("{mode: nftables, iptables: {masqueradeAll: true}}"))), "");
+}
+
+TEST(ComponentSettings, AreReadFromTheComponent) {
+  const std::string plugin = "apiserver_admission_controller_admission_duration_seconds_count{name=";
+  constexpr char kOfNode[] = "auth/node/writes-only-about-itself";
+  EXPECT_THAT(WordsOf(ApiserverSettingAgainst(kOfNode, plugin + "\"Priority\"} 1")), HasSubstr("NodeRestriction"));
+  EXPECT_EQ(WordsOf(ApiserverSettingAgainst(kOfNode, plugin + "\"NodeRestriction\"} 1")), "");
+  EXPECT_EQ(WordsOf(ApiserverSettingAgainst(kOfNode, "")), "") << "the metrics could not be read";
+  constexpr char kOfSysctl[] = "pods/kernel/settings-that-reach-others-are-refused";
+  const Value allowing = FromYaml("allowedUnsafeSysctls: [kernel.msg*]");
+  EXPECT_THAT(WordsOf(KubeletSettingAgainst(kOfSysctl, allowing)), HasSubstr("allowedUnsafeSysctls"));
+  EXPECT_EQ(WordsOf(KubeletSettingAgainst(kOfSysctl, FromYaml("allowedUnsafeSysctls: [net.*]"))), "");
+  EXPECT_EQ(WordsOf(KubeletSettingAgainst("pods/kernel/settings-are-the-pods-own", allowing)), "");
 }
 
 }  // namespace

@@ -53,7 +53,9 @@ ConfigMaps::ConfigMaps(Context& t, Plan plan, int names)
   for (int i = 0; i < names; ++i) names_.emplace_back(1, static_cast<char>('a' + i));
   const Value sample = ConfigMap("sample", kColours[0], "sample");
   const Value stored = run_.setup().MustCreate(client::kConfigMaps, sample);
-  if (stored["data"] != sample["data"]) t.NotApplicable("admission changes the data of ConfigMaps");
+  if (stored["data"] != sample["data"])
+    t.NotApplicable(
+        reports::Inferred("mutating-admission", "a ConfigMap is stored with other data, as when admission changes it"));
   versions_.push_back(stored["metadata"]["resourceVersion"].str());
   const std::string release = ReadDirectly(t.cluster(), "/version")["gitVersion"].str();
   has_inexact_lists_of_one_ = t.generation().tolerates_contradictions &&

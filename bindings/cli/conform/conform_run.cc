@@ -13,6 +13,7 @@
 #include "bindings/cli/conform/run_summary.h"
 #include "bindings/cli/version.h"
 #include "conformance/engine/clean_up.h"
+#include "conformance/engine/declarations.h"
 #include "conformance/engine/failure_list.h"
 #include "conformance/engine/fault_tally.h"
 #include "conformance/engine/job_order.h"
@@ -176,8 +177,10 @@ class ConformRun {
     for (BackendHost* host : started_hosts_) AddOutages(*host, run);
     SortResults(run);
     run.duration = env_.Now() - started_;
+    conformance::ApplyDeclarations(AcceptedFindings(), run);
     if (baseline_) baseline_->Mark(run);
     run.claim = evidence_.ClaimOf(run);
+    conformance::DoubtUndeclared(AcceptedFindings(), run, run.claim);
     if (const ClusterRelease* release = hosts_.front()->Release(); release != nullptr && is_planned_)
       release->Qualify(run, run.claim);
     if (const conformance::GuestRun* guest = hosts_.front()->Guest(); options_.shape.quick) {
@@ -225,6 +228,7 @@ class ConformRun {
       run = Judged(std::move(run_));
       AddDocumentation(options_.selection, run);
       run.findings = ConformanceFindings(run, directory_);
+      std::ranges::move(conformance::FindingsToSettle(run), std::back_inserter(run.findings));
       const conformance::GuestRun* guest = options_.shape.quick ? hosts_.front()->Guest() : nullptr;
       if (guest != nullptr) own_.fields = ShowHealth(guest->health(), run);
       PrintSummary(run, hosts_, faults_, tls_worlds_);
@@ -349,6 +353,12 @@ class ConformRun {
            !AcceptedFindings().ReasonFor(reports::FindingOf(result)).empty();
   }
 
+  bool IsKnownBug(const reports::TestResult& result) const {
+    reports::TestResult failure = result.failure.empty() ? result : conformance::AsFailure(result);
+    conformance::ApplyDeviations(expected_, run_.started, failure);
+    return failure.outcome == Outcome::kExpectedFailure;
+  }
+
   // Announces them, too.
   std::map<size_t, const Entry*> TestsToRepeat(BackendHost& host) {
     const bool repeats_inconclusive = reports::TooManyInconclusive(run_).empty();
@@ -376,11 +386,7 @@ class ConformRun {
 
   void RunJobsAsGuest(BackendHost& host, const std::vector<const Entry*>& entries) {
     conformance::GuestRun& guest = *host.Guest();
-    for (const conformance::KnownDeviation& known : expected_) {
-      reports::TestResult failure{.id = known.id, .outcome = Outcome::kFail};
-      conformance::ApplyDeviations(expected_, run_.started, failure);
-      if (failure.outcome == Outcome::kExpectedFailure) guest.ExpectFailure(known.id);
-    }
+    guest.ExpectFailures([this](const reports::TestResult& result) { return IsKnownBug(result); });
     guest.Begin(TestsOf(host, 0), entries);
     if (guest.has_outage()) Checkpoint();
     std::optional<fixtures::Waiting> waiting;
@@ -424,6 +430,8 @@ class ConformRun {
 
   void Take(size_t index, reports::TestResult result) {
     const ClusterRelease* release = hosts_.front()->Release();
+    if (conformance::IsDoubtfulFailure(result) && IsKnownBug(result))
+      result = conformance::AsFailure(std::move(result));
     const bool has_failed = result.outcome == Outcome::kFail;
     conformance::ApplyDeviations(expected_, run_.started, result);
     if (release != nullptr && has_failed && !IsPythonTest(result.test)) release->Reconsider(result);

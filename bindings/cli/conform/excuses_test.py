@@ -57,17 +57,26 @@ class Excuses(unittest.TestCase):
                 report = json.load(file)
         return {each["id"]: each for each in report["results"]}, report["verdict"]["line"]
 
+    def accepting(self, *entries):
+        """The flag for a file with these entries."""
+        path = os.path.join(self.enterContext(tempfile.TemporaryDirectory()), "accepted.yaml")
+        with open(path, "w", encoding="utf-8") as file:
+            json.dump([{**entry, "reason": "it is intended"} for entry in entries], file)
+        return "--accept=" + path
+
     def assert_outcome(self, result, outcome, words=""):
         self.assertEqual(outcome, result["outcome"], result.get("message"))
         self.assertIn(words, result.get("message", ""))
 
     def furnishing(self, trigger, objects):
-        """A judge that adds `objects` to a namespace just before the first creation of the resource `trigger` in it."""
+        """A judge that adds `objects` to a namespace just before the first creation of `trigger` in it. The run's probe
+        namespace gets them at once, as it would from a controller."""
         furnished = set()
 
         def judge(method, path, _headers, _body):
             namespace = re.search(r"/namespaces/(kubeproof-[^/]+)/", path)
-            if namespace and creates(trigger, method, path) and namespace.group(1) not in furnished:
+            is_due = namespace and (creates(trigger, method, path) or ("-probes-" in path and method == "GET"))
+            if is_due and namespace.group(1) not in furnished:
                 furnished.add(namespace.group(1))
                 for resource, fields in objects.items():
                     self.api.call(f"/api/v1/namespaces/{namespace.group(1)}/{resource}",
@@ -139,7 +148,7 @@ class Excuses(unittest.TestCase):
         behaviour = "api/patch/merge-removes-by-null-and-replaces-lists"
         self.assert_outcome(self.conform(judge, [behaviour])[0][behaviour], "pass")
 
-    def test_another_default_is_excused_only_if_a_webhook_matches_the_kind(self):
+    def test_another_default_has_no_verdict_if_a_webhook_matches_the_kind(self):
         judge = self.changing("deployments", lambda made: made["spec"].update(revisionHistoryLimit=3))
         ids = ["apps/deployment/defaults", PLAIN]
         self.assert_outcome(self.conform(judge, ids, code=1)[0][ids[0]], "fail", "expected 10, got 3")
@@ -150,8 +159,10 @@ class Excuses(unittest.TestCase):
             "rules": [{"operations": ["CREATE"], "apiGroups": ["apps"], "apiVersions": ["*"],
                        "resources": ["deployments"]}]}]})
         self.addCleanup(self.api.call, path + "/history", method="DELETE")
-        self.assert_outcome(self.conform(judge, ids)[0][ids[0]], "not-applicable",
-                            "history.example.com changes new deployments, and may have set revisionHistoryLimit")
+        self.assert_outcome(self.conform(judge, ids, code=4)[0][ids[0]], "inconclusive",
+                            "may have changed spec.revisionHistoryLimit of deployments")
+        accepted = self.accepting({"finding": ids[0]})
+        self.assert_outcome(self.conform(judge, ids, accepted)[0][ids[0]], "expected-failure", "expected 10, got 3")
 
     def test_a_controller_that_annotates_new_objects_excuses_only_a_conflict(self):
         def annotating(method, path, _headers, _body):
@@ -166,7 +177,7 @@ class Excuses(unittest.TestCase):
 
         ids = ["api/object/uid-and-creation-time-never-change", PLAIN]
         self.assert_outcome(self.conform(annotating, ids)[0][ids[0]], "not-applicable",
-                            "changes new configmaps: it adds example.com/owner to their annotations")
+                            "a controller that adds example.com/owner to the annotations of configmaps")
         self.assert_outcome(self.conform(also_broken, ids, code=1)[0][ids[0]], "fail")
 
     def test_a_controller_that_adds_finalizers_excuses_only_a_deletion_that_they_delay(self):
@@ -194,7 +205,7 @@ class Excuses(unittest.TestCase):
 
         ids = ["api/delete/answers-success-then-404", PLAIN]
         self.assert_outcome(self.conform(holding, ids)[0][ids[0]], "not-applicable",
-                            "it adds example.com/hold to their finalizers")
+                            "adds example.com/hold to the finalizers of configmaps")
         self.assert_outcome(self.conform(also_broken, ids, code=1)[0][ids[0]], "fail")
 
     def test_a_foreign_limit_range_excuses_only_tests_of_resources(self):
@@ -202,7 +213,7 @@ class Excuses(unittest.TestCase):
         ids = ["pods/resources/class-of-service", "validation/pods/resources", "pods/defaults/of-the-pod"]
         results, line = self.conform(self.furnishing("pods", {"limitranges": limits}), ids)
         self.assertIn("1 failed in a way that the cluster's configuration explains", line)
-        self.assert_outcome(results[ids[0]], "not-applicable", "depends on: spec.containers[c].resources")
+        self.assert_outcome(results[ids[0]], "not-applicable", "fails in the same way with limitranges/company")
         self.assert_outcome(results[ids[1]], "pass")
         self.assert_outcome(results[ids[2]], "pass")
 
@@ -223,7 +234,7 @@ class Excuses(unittest.TestCase):
     def test_a_test_ends_when_the_pods_of_its_workload_are_rejected(self):
         behaviour = "gc/workload/orphan-leaves-its-pods"
         judge = self.furnishing("replicationcontrollers", {"resourcequotas": {"spec": {"hard": {"pods": "0"}}}})
-        results, _ = self.conform(judge, [PLAIN, behaviour])
+        results, _ = self.conform(judge, [PLAIN, behaviour], code=4)  # its area has no other test
         self.assert_outcome(results[behaviour], "not-applicable", "rejects the test's pods: exceeded quota: company")
         self.assertNotIn("within", results[behaviour]["message"])
 
@@ -249,9 +260,12 @@ class Excuses(unittest.TestCase):
             "pods/image/present-is-not-pulled": ("not-applicable", "AlwaysPullImages"),
             "pods/admission/tolerates-lost-nodes-for-five-minutes":
                 ("not-applicable", "--default-not-ready-toleration-seconds=30")}
-        results, _ = self.conform(judge, list(expected))
+        results, line = self.conform(judge, list(expected), code=4)
+        self.assertIn("does not declare: admission-plugin/AlwaysPullImages, default-toleration-seconds", line)
         for behaviour, (outcome, words) in expected.items():
             self.assert_outcome(results[behaviour], outcome, words)
+        self.conform(judge, list(expected), self.accepting({"finding": "setting", "object": "admission-plugin/*"},
+                                                           {"finding": "setting", "object": "default-toleration-*"}))
 
     def test_pods_run_as_root_if_no_other_user_can_run_the_image(self):
         def change(spec):
@@ -279,12 +293,12 @@ class Excuses(unittest.TestCase):
             self.assert_outcome(results[behaviour], outcome, words)
         self.assertEqual([], registered)
 
-    def test_a_collected_pod_is_an_excuse_unless_the_flags_rule_it_out(self):
+    def test_a_collected_pod_is_an_accident_unless_the_flags_rule_it_out(self):
         behaviour = "apps/replicaset/leaves-pods-that-have-ended"
 
         def collecting(flags):
             def judge(method, path, _headers, body):
-                if creates("replicasets", method, path) and b'"web"' in body:
+                if creates("replicasets", method, path) and json.loads(body)["metadata"]["name"] == "web":
                     self.api.call(re.sub(r"/apis/apps(.*)/replicasets.*", r"/api\1/pods/done", path), None, "DELETE")
                 if flags is not None and "kube-controller-manager" in path:
                     pod = {"spec": {"containers": [{"command": ["kube-controller-manager", *flags]}]}}

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "bindings/cli/judging_flags.h"
+#include "conformance/engine/declarations.h"
 #include "conformance/engine/explorations.h"
 #include "conformance/engine/failure_list.h"
 #include "conformance/engine/health_output.h"
@@ -45,7 +46,7 @@ std::string ShowHealth(const conformance::HealthReport& health, RunRecord& run) 
 
 void PrintSummary(const RunRecord& run, const std::vector<std::unique_ptr<BackendHost>>& hosts,
                   const FaultTally& faults, int tls_worlds) {
-  std::printf("%s", ListObstacles(run).c_str());
+  std::printf("%s%s", ListObstacles(run).c_str(), conformance::DescribeEntries(AcceptedFindings(), run).c_str());
   PrintChanges(run);
   for (const auto& host : hosts) {
     if (host->Guest() != nullptr) std::printf("%s", host->Guest()->summary().c_str());

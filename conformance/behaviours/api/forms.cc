@@ -89,7 +89,9 @@ BEHAVIOUR("api/forms/what-nobody-set-is-written-empty") {
   t.ExpectEq(deployment["status"], Obj({}), "the status of a new Deployment");
   const Value& container = deployment.At({"spec", "template", "spec"})["containers"][0];
   // Admission can give the templates of workloads resources, as that of GKE Autopilot does.
-  if (IsRemote(t) && container["resources"].Has("requests")) t.NotApplicable("admission gives templates resources");
+  if (IsRemote(t) && container["resources"].Has("requests"))
+    t.NotApplicable(reports::Inferred("mutating-admission",
+                                      "the template has requests, as when admission gives templates resources"));
   t.ExpectEq(container["resources"], Obj({}), "the resources of a container");
 }
 

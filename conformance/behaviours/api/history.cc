@@ -19,7 +19,9 @@ void AwaitCompaction(Context& t, const client::ListOptions& old) {
     if (!t.List(kConfigMaps, old).ok()) return;
     t.Sleep(10s);
   }
-  t.NotApplicable("the cluster keeps old versions for more than 11 minutes");
+  t.NotApplicable(reports::Inferred(
+      "etcd-compaction-interval",
+      "the cluster keeps old versions for more than 11 minutes, as with another --etcd-compaction-interval"));
 }
 
 }  // namespace
@@ -83,7 +85,9 @@ BEHAVIOUR("api/watch/bookmarks-cover-what-was-sent-and-no-more") {
   t.Cite("04ce63cb59 e98d505922");
   if (t.cluster().backend() == fixtures::Backend::kRemote) {
     for (int seconds = 0; !has_come() && seconds < 100; ++seconds) t.Sleep(1s);
-    if (bookmark.is_null()) t.NotApplicable("no bookmark arrived, and the API does not guarantee any");
+    if (bookmark.is_null())
+      t.NotApplicable(reports::Inferred(
+          "watch-cache", "no bookmark arrived within 100 seconds, as with an API server that has no watch cache"));
   } else {
     t.Eventually("a bookmark comes", has_come, 120s);
   }

@@ -26,7 +26,9 @@ BEHAVIOUR("api/watch/from-a-version-to-come-ends-with-an-error") {
                               PathTo(t, kConfigMaps) + "?watch=true&sendInitialEvents=true&" +
                                   "resourceVersionMatch=NotOlderThan&resourceVersion=" + future);
   const bool is_off = watch.status == 422 && watch.text.find("WatchList") != std::string::npos;
-  if (is_off) t.NotApplicable("the feature WatchList is off");
+  if (is_off)
+    t.NotApplicable(reports::Inferred(
+        "feature-gate/WatchList", "the API server refuses sendInitialEvents, as when the feature WatchList is off"));
   t.ExpectEq(watch.status, 200, "the status, of: " + watch.text);
   t.ExpectEq(watch.body["type"], "ERROR", "the only event: " + watch.text);
   const api::ApiStatus status = api::ApiStatus::FromValue(watch.body["object"]);

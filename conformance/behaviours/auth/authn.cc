@@ -202,7 +202,9 @@ BEHAVIOUR("auth/token/lives-as-long-as-asked") {
   Value longer = RequestToken(t, "default", Obj({{"expirationSeconds", 7200}}));
   const int64_t granted = longer["spec"]["expirationSeconds"].AsInt();
   if (granted < 7200)
-    t.NotApplicable("--service-account-max-token-expiration limits tokens to " + std::to_string(granted) + "s");
+    t.NotApplicable(reports::Inferred("service-account-max-token-expiration",
+                                      "a token lasts " + std::to_string(granted) +
+                                          "s instead of 7200s, as with --service-account-max-token-expiration"));
   t.Cite("8022d833d5");
   Value claims = Claims(t, Token(longer));
   t.ExpectEq(claims["exp"].AsInt() - claims["iat"].AsInt(), int64_t{7200}, "lifetime in seconds");

@@ -69,8 +69,10 @@ bool MayBeBehindProxy(Context& t) {
 Value AwaitLogin(Context& t, const wire::Credential& credential) {
   Context::ApiResult who = WhoIs(t, credential);
   if (!who.ok() && MayBeBehindProxy(t)) {
-    t.NotApplicable("the kubeconfig has another CA than the cluster, so a proxy may hide client certificates: " +
-                    who.error().ToString());
+    t.NotApplicable(reports::Inferred("authenticating-proxy",
+                                      "a client certificate is refused, and the kubeconfig has another CA than the "
+                                      "cluster, so a proxy may hide client certificates: " +
+                                          who.error().ToString()));
   }
   try {
     t.Eventually("the certificate is accepted", [&] { return who.ok() || (who = WhoIs(t, credential)).ok(); });
@@ -147,7 +149,9 @@ BEHAVIOUR("auth/certificates/last-as-long-as-asked") {
   const wire::CertificateRequest usual = ClaimsOf(t, CredentialOf(t, {}).certificate_pem);
   const wire::CertificateRequest longest = ClaimsOf(t, CredentialOf(t, {.seconds = 2'000'000'000}).certificate_pem);
   if (IsRemote(t) && usual.not_after <= t.cluster().env().Wall() + 1h) {
-    t.NotApplicable("the controller manager's --cluster-signing-duration is at most an hour");
+    t.NotApplicable(reports::Inferred(
+        "cluster-signing-duration",
+        "a certificate lasts at most an hour, as with a short --cluster-signing-duration of the controller manager"));
   }
   t.Cite("2f1bf7e734 581130d880 a13d0fd109 d847338a07");
   t.InTime([&] {

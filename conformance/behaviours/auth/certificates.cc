@@ -45,8 +45,10 @@ Value AwaitCertificate(Context& t, const std::string& name) {
     const Value request = t.MustGet(kCertificateSigningRequests, name);
     if (!request["status"]["certificate"].empty() || HasCondition(request, "Failed", "True")) break;
     if (t.cluster().env().Now() > deadline) {
-      t.NotApplicable("nothing signs requests for " + request["spec"]["signerName"].str() +
-                      ": see --cluster-signing-cert-file and --controllers of the controller manager");
+      t.NotApplicable(reports::Inferred("controller/csrsigning",
+                                        "nothing signs requests for " + request["spec"]["signerName"].str() +
+                                            ", as when --cluster-signing-cert-file or --controllers of the controller "
+                                            "manager turns that signer off"));
     }
     t.Sleep(200ms);
   }

@@ -51,7 +51,9 @@ void NeedLogins(Context& t) {
     const Context::ApiResult review = t.CreateAt({who, "", "", ""}, Obj({}));
     if (review.ok()) name = (*review)["status"]["userInfo"]["username"].str();
   });
-  if (!name.empty() && name != "system:anonymous") t.NotApplicable("anonymous requests are made by " + name + " there");
+  if (!name.empty() && name != "system:anonymous")
+    t.NotApplicable(reports::Inferred("authenticating-proxy", "anonymous requests are made by " + name +
+                                                                  ", as behind a proxy that adds credentials"));
 }
 
 bool MayGet(Context& t, const std::string& user, const client::ObjectRef& ref) {

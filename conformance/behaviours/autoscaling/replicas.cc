@@ -40,8 +40,11 @@ BEHAVIOUR("autoscaling/replicas/stay-while-a-metric-is-near-its-target") {
   AwaitCondition(t, "ScalingActive", "True ValidMetricFound");
   t.Always("there are two", [&] {
     const int64_t replicas = ReplicasOf(t);
-    if (IsRemote(t) && replicas == 3 && MayTolerateLessThan(ReadManagerFlags(t.cluster()), 0.05)) {
-      t.NotApplicable("the autoscaler acts as with a --horizontal-pod-autoscaler-tolerance below 0.05");
+    if (IsRemote(t) && replicas == 3) {
+      const auto flags = ReadManagerFlags(t.cluster());
+      const std::string seen = "the autoscaler acts as with a --horizontal-pod-autoscaler-tolerance below 0.05";
+      if (!flags) t.NotApplicable(reports::Inferred("horizontal-pod-autoscaler-tolerance", seen));
+      if (MayTolerateLessThan(flags, 0.05)) t.NotApplicable(seen);
     }
     return replicas == 2;
   });

@@ -150,12 +150,12 @@ class CaseRun {
       try {
         t_.Eventually(title, holds, TimeOf(step["wait"], 30s));
       } catch (TestEnd& end) {
-        if (end.IsTimeout() && step.Has("otherwise")) t_.NotApplicable(step["otherwise"].str());
+        if (end.IsTimeout()) EndOtherwise(step);
         if (end.IsTimeout()) end.message += ": " + wrong;
         throw;
       }
     } else if (!holds()) {
-      if (step.Has("otherwise")) t_.NotApplicable(step["otherwise"].str());
+      EndOtherwise(step);
       // Later steps cannot depend on a dry run, so one run of a table shows all of its wrong rows.
       if (!step["dry"].AsBool() || step.Has("save")) t_.Fail(title + ": " + wrong);
       return Note(title + ": " + wrong);
@@ -165,6 +165,13 @@ class CaseRun {
       t_.Sleep(200ms);
       if (!holds()) t_.Fail(title + ": it changed, and now " + wrong);
     }
+  }
+
+  // Returns only if the step's expectations are required of every cluster.
+  void EndOtherwise(const Value& step) {
+    if (step.Has("inconclusive")) t_.Inconclusive(step["inconclusive"].str());
+    if (step.Has("setting")) t_.NotApplicable(reports::Inferred(step["setting"].str(), step["otherwise"].str()));
+    if (step.Has("otherwise")) t_.NotApplicable(step["otherwise"].str());
   }
 
   Duration TimeOf(const Value& text, Duration otherwise) {
@@ -182,7 +189,8 @@ class CaseRun {
     const bool is_refused = step["as"]["anonymous"].AsBool() && !result->ok() && result->error().code() == 401;
     // The bundled cluster always accepts them, so there this is a failure.
     if (is_refused && step["status"] != Value(401) && IsRemote(t_))
-      t_.NotApplicable("the API server does not accept anonymous requests for this path");
+      t_.NotApplicable(
+          reports::Inferred("anonymous-auth", "the API server does not accept anonymous requests for this path"));
     return *result;
   }
 

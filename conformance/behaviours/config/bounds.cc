@@ -23,7 +23,10 @@ void AwaitQuotaAdmission(Context& t) {
 void NeedNoDefaultResources(Context& t) {
   if (!IsRemote(t)) return;
   const Value made = t.Must(t.Create(client::kPods, Pod("plain"), {.dry_run = true}), "create a pod");
-  if (!ContainerOf(made, "c")["resources"].empty()) t.NotApplicable("admission gives containers default resources");
+  if (!ContainerOf(made, "c")["resources"].empty())
+    t.NotApplicable(reports::Inferred(
+        "mutating-admission",
+        "a container has resources that it did not ask for, as when admission gives containers default resources"));
 }
 
 void LimitUse(Context& t, const std::string& name, const Value& hard, const Value& spec) {

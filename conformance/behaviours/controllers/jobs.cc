@@ -76,7 +76,8 @@ void CreateFinished(Context& t, const Value& job, const std::string& outcome, co
     const Value day = Value().With({"spec", kTimeToLive}, 86400);
     const Value patched = t.MustPatch(kJobs, NameOf(job), client::PatchType::kMerge, day);
     if (!job["spec"][kTimeToLive].is_null() || patched["spec"][kTimeToLive] != Value(86400)) {
-      t.NotApplicable("admission replaces the ttlSecondsAfterFinished of Jobs");
+      t.NotApplicable(reports::Inferred("mutating-admission",
+                                        "the Job has another ttlSecondsAfterFinished, as when admission replaces it"));
     }
   }
   const std::string rest = ", status: 'True', lastTransitionTime: " + time + "}";

@@ -167,7 +167,9 @@ BEHAVIOUR("pods/admission/tolerates-lost-nodes-for-five-minutes") {
   t.ExpectEq(std::ranges::count_if(tolerations, [&](const Value& each) { return each["key"] == own["key"]; }), 1,
              "tolerations of nodes that are not ready");
   t.Cite("497716652b f03b4818bf");
-  if (!setting.empty()) t.NotApplicable("the API server acts as with " + setting);
+  if (!setting.empty())
+    t.NotApplicable(reports::Inferred("default-toleration-seconds",
+                                      "a default toleration does not last 300 seconds, as with " + setting));
 }
 
 BEHAVIOUR("pods/admission/mounts-a-token-of-its-account") {

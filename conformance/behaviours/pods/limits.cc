@@ -14,7 +14,8 @@ BEHAVIOUR("pods/limits/memory-ends-a-container") {
   const Value made = t.MustCreate(kPods, WithPolicy(PodOf("p", {greedy, Container("modest")}), "Never"));
   const Value& limit = ContainerOf(made, "greedy")["resources"]["limits"]["memory"];
   if (IsRemote(t) && api::Quantity::OrZero(limit) > api::Quantity::FromInt(200'000'000)) {
-    t.NotApplicable("admission raises the memory limit of the test's pod to " + limit.str());
+    t.NotApplicable(reports::Inferred("mutating-admission", "the pod has the memory limit " + limit.str() +
+                                                                " instead of 64Mi, as when admission raises it"));
   }
   t.Cite("4702cde645 5223df7e50 62e0b251ae 7030f893af 84622b75ef 9d42c312f3 a9dc55a191");
   const Value pod = t.EventuallyObject(

@@ -15,7 +15,10 @@ inline bool AlwaysPullsImages(Context& t) {
 }
 
 inline void NeedOwnPullPolicy(Context& t) {
-  if (AlwaysPullsImages(t)) t.NotApplicable("the admission plugin AlwaysPullImages, or a policy like it, is enabled");
+  if (AlwaysPullsImages(t))
+    t.NotApplicable(reports::Inferred(
+        "admission-plugin/AlwaysPullImages",
+        "a pod gets the pull policy Always, as with the admission plugin AlwaysPullImages or a policy like it"));
 }
 
 // The pod, on a node that has run the test image, where it may keep a pull policy that would otherwise pull that image.

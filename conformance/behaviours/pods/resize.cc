@@ -141,7 +141,10 @@ BEHAVIOUR("pods/resize/deferred-ones-go-by-priority-and-age") {
   t.KeepContainersAlive();
   t.MustCreate(kPods, Resizable("older", "10m"));
   const Value older = AwaitReadyPod(t, "older");
-  if (older["spec"]["priority"].AsInt() != 0) t.NotApplicable("the cluster gives pods a priority");
+  if (older["spec"]["priority"].AsInt() != 0)
+    t.NotApplicable(
+        reports::Inferred("default-priority-class",
+                          "a pod without a PriorityClass has a priority, as when the cluster has a default class"));
   const std::string node = older["spec"]["nodeName"].str();
   const Value cpu = t.MustGet(kNodes, node)["status"]["allocatable"]["cpu"];
   const std::string most = std::to_string(api::Quantity::OrZero(cpu).MilliValue() * 51 / 100) + "m";

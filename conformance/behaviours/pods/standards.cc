@@ -69,7 +69,9 @@ void NeedCheckedRuntimeClass(Context& t, const Value& pod) {
   t.Must(LabelNamespace(t, {{"enforce", "baseline"}}), "label the namespace");
   t.Always("Pod Security warns of the existing pods, unless they are exempt",
            [&] { return !IsRefused(t, Privileged("q")); });
-  t.NotApplicable("the PodSecurityConfiguration exempts the RuntimeClass " + name);
+  t.NotApplicable(reports::Inferred(
+      "pod-security-exemption",
+      "a privileged pod is admitted, as when the PodSecurityConfiguration exempts the RuntimeClass " + name));
 }
 
 }  // namespace
@@ -132,7 +134,9 @@ BEHAVIOUR("pods/standards/warn-of-templates") {
   ExpectWarning(t, warnings, R"(privileged (container \"c\")");
   t.EventuallyObject(kDeployments, "web", "it says why it has no pods", [&](const Value& now) {
     if (IsRemote(t) && now["status"]["replicas"].AsInt() > 0 && IsRefused(t, idle)) {
-      t.NotApplicable("the PodSecurityConfiguration exempts the user of the ReplicaSet controller");
+      t.NotApplicable(reports::Inferred("pod-security-exemption",
+                                        "a Deployment gets a forbidden pod, as when the PodSecurityConfiguration "
+                                        "exempts the user of the ReplicaSet controller"));
     }
     const Value& failure = ConditionOf(now, "ReplicaFailure");
     return t.Says(failure["message"].AsString(), "violates PodSecurity");

@@ -82,7 +82,7 @@ BEHAVIOUR("scheduling/score/spreads-over-the-least-allocated") {
     t.MustCreate(kPods, pod);
     ++pods[AwaitBound(t, name)];
   }
-  if (IsRemote(t) && pods.size() == 1) t.NotApplicable(kPacksPods);
+  if (IsRemote(t) && pods.size() == 1) t.NotApplicable(reports::Inferred("scoring-strategy", kPacksPods));
   t.Cite("7ca4fb3e69");
   t.ExpectEq(pods.size(), size_t{2}, "number of nodes used");
   for (const auto& [node, count] : pods) t.ExpectEq(count, 3, "pods on " + node);

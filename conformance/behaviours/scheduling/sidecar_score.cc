@@ -20,7 +20,7 @@ BEHAVIOUR("scheduling/score/counts-the-sidecars-on-a-node") {
   AwaitBound(t, "four");
   if (IsRemote(t)) {
     t.MustCreate(client::kPods, with_container(PodForLabel("control", "test", t.ns()), 1));
-    if (AwaitBound(t, "control") == emptier) t.NotApplicable(kPacksPods);
+    if (AwaitBound(t, "control") == emptier) t.NotApplicable(reports::Inferred("scoring-strategy", kPacksPods));
     t.MustDelete(client::kPods, "control", {.grace_period_seconds = 0});
   }
   const Value sidecar = with_eighths("sidecar", 3).With("restartPolicy", "Always");

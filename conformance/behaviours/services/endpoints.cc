@@ -203,7 +203,11 @@ BEHAVIOUR("services/slices/hold-a-hundred-endpoints") {
   t.Eventually("one slice is full, and another has the last pod",
                [&] { return count_endpoints() == kPodsOfWeb && (found.back() == 100 || IsRemote(t)); });
   t.Cite("18f6ec2c1d c267b702fd");
-  if (found.back() != 100) t.NotApplicable("the controller manager runs with another --max-endpoints-per-slice");
+  if (found.back() != 100)
+    t.NotApplicable(reports::Inferred(
+        "max-endpoints-per-slice",
+        "the largest EndpointSlice holds " + std::to_string(found.back()) +
+            " endpoints instead of 100, as with another --max-endpoints-per-slice of the controller manager"));
 }
 
 BEHAVIOUR("services/slices/leave-out-pods-without-a-node") {

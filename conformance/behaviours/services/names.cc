@@ -167,7 +167,9 @@ BEHAVIOUR("services/dns/pods-have-names") {
   t.Eventually("A of " + elsewhere + " is NXDOMAIN", [&] {
     const Words answer = dns.Ask(elsewhere, "A");
     if (IsRemote(t) && answer == Words{address})
-      t.NotApplicable("like kube-dns, the DNS ignores the namespace of a pod");
+      t.NotApplicable(
+          reports::Inferred("dns/pods-in-any-namespace",
+                            "the DNS answers for a pod in a namespace that does not exist, as kube-dns does"));
     return answer == Words{"NXDOMAIN"};
   });
 }

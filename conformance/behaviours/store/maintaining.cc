@@ -22,7 +22,8 @@ pb::AlarmRequest AlarmOf(pb::AlarmRequest::AlarmAction action, pb::AlarmType typ
 // etcd's --max-request-bytes raises both limits.
 void MindLimits(Api& api) {
   if (api.Try(api.PutOf("large", std::string(2200 * 1024, 'x'))).ok()) {
-    api.t().NotApplicable("the server is configured for larger requests than by default");
+    api.t().NotApplicable(reports::Inferred(
+        "max-request-bytes", "the server accepts a request of 2200 KiB, as with a larger --max-request-bytes"));
   }
 }
 

@@ -140,7 +140,9 @@ BEHAVIOUR("validation/cronjobs/fields") {
 BEHAVIOUR("validation/jobs/get-the-generated-labels-unless-they-have-their-own") {
   const Value labels = t.MustCreate(kJobs, JobWith("{}"))["metadata"]["labels"];
   if (IsRemote(t) && !labels.Has("job-name") && WithoutAddedKeys(labels, Value(), t.creations()) != labels) {
-    t.NotApplicable("admission gives every Job labels of its own");
+    t.NotApplicable(reports::Inferred(
+        "mutating-admission",
+        "the Job has other labels than the generated ones, as when admission gives every Job labels of its own"));
   }
   t.Cite("b5da2b6815");
   t.ExpectEq(t.MustGet(kJobs, "a")["metadata"]["labels"]["job-name"], "a", "the label of a Job that had none");

@@ -5,7 +5,6 @@
 
 #include "conformance/behaviours/exchange.h"
 #include "conformance/guest/admission_changes.h"
-#include "conformance/guest/admission_effects.h"
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/namespace_level.h"
 #include "conformance/guest/pod_rules.h"

@@ -187,7 +187,8 @@ BEHAVIOUR("properties/rbac/requests") {
   t.As({.user = stranger}, [&] {
     for (const std::string& url : {"/" + stranger, "/apis/" + stranger + ".test/v1/things"}) {
       if (IsRemote(t) && Send(t, "GET", url).status != 403)
-        t.NotApplicable("a proxy or another authorizer answers requests for paths that do not exist");
+        t.NotApplicable(reports::Inferred("authorization-mode", "a user without roles is not refused at " + url +
+                                                                    ", as with a proxy or another authorizer"));
     }
   });
   CheckModel(t, {.generate = DrawUserRequests,

@@ -356,7 +356,8 @@ BEHAVIOUR("properties/admission/pod-security") {
   const Value plain =
       t.Must(t.Create(client::kPods, SecuredPod("plain", {}, "yes"), {.dry_run = true}), "create a restricted pod");
   if (ComplianceOf(plain, {"restricted", release}, {}) != Compliance::kMet)
-    t.NotApplicable("admission adds fields to pods that the level restricted forbids");
+    t.NotApplicable(reports::Inferred(
+        "mutating-admission", "the pod has fields that the level restricted forbids, which admission may have added"));
   bool knows_wording = false;
   const auto check = [&](Trial& trial, const Value& input) { CheckLevels(trial, input, release, knows_wording); };
   const auto sweep = [&](Trial& trial, const Value& input) {

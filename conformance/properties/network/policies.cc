@@ -370,7 +370,10 @@ BEHAVIOUR("properties/network/policies") {
     const auto reaches = [&] { return WasAnswered(RunClient(t, client, {{2, kLowPort, "TCP"}}, world), 0); };
     bool is_reachable = reaches();
     if (!is_reachable) is_reachable = reaches();  // the network of a new pod may not be ready yet
-    if (!is_reachable) t.NotApplicable("the cluster isolates namespaces from each other without a policy");
+    if (!is_reachable)
+      t.NotApplicable(reports::Inferred("network-plugin/namespace-isolation",
+                                        "a pod does not reach another namespace although the test has no policy, as "
+                                        "when the network plugin isolates namespaces"));
   }
   CheckModel(t, {.generate = DrawPolicies,
                  .check = [&](Trial& trial, const Value& input) { CheckPolicies(trial, input, world); },

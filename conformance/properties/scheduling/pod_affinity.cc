@@ -274,7 +274,9 @@ BEHAVIOUR("properties/scheduling/pod-affinity") {
       Pod("a").With({"spec", "affinity", "podAntiAffinity", kRequired}, Yaml("[{topologyKey: kubeproof.test/zone}]"));
   if (const auto tried = t.Create(client::kPods, avoiding, {.dry_run = true});
       !tried.ok() && tried.error().code() == 403) {
-    t.NotApplicable("admission limits the topology keys of anti-affinity: " + tried.error().message());
+    t.NotApplicable(reports::Inferred(
+        "admission-plugin/LimitPodHardAntiAffinityTopology",
+        "anti-affinity by zone is forbidden, as when admission limits its topology keys: " + tried.error().message()));
   }
   const auto check = [&](Trial& trial, Stage& stage, const Value& input) {
     stage.Populate(input["residents"]);
