@@ -59,7 +59,7 @@ def sidecar_patch(pod: Object, kind: str) -> list[Object]:
     return [{"op": "add", "path": "/spec/initContainers", "value": [{**SIDECAR, "restartPolicy": "Always"}, *first]}]
 
 
-def inject(kind: str) -> None:
+def injector(kind: str, address: tuple[str, int], directory: Path) -> http.server.HTTPServer:
     class Webhook(http.server.BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"
         disable_nagle_algorithm = True
@@ -80,9 +80,14 @@ def inject(kind: str) -> None:
         request_queue_size = 256
 
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    tls.load_cert_chain("webhook.crt", "webhook.key")
-    with Server((CLIENT_ADDRESS, WEBHOOK_PORT), Webhook) as server:
-        server.socket = tls.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
+    tls.load_cert_chain(directory / "webhook.crt", directory / "webhook.key")
+    server = Server(address, Webhook)
+    server.socket = tls.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
+    return server
+
+
+def inject(kind: str) -> None:
+    with injector(kind, (CLIENT_ADDRESS, WEBHOOK_PORT), Path()) as server:
         server.serve_forever()
 
 

@@ -133,4 +133,4 @@ def in_effect(lab: Lab, setup: Setup) -> Iterator[list[str]]:
         if setup.metrics:
             stack.enter_context(add_ons.metrics_server(lab))
         verify(lab, setup)
-        yield policies.conform_flags(lab, setup)
+        yield policies.conform_flags(lab.directory, setup)

@@ -6,6 +6,7 @@ import json
 import subprocess
 import sys
 from collections.abc import Iterator
+from pathlib import Path
 
 import company
 from harness.lab import CLIENT_ADDRESS, WORKERS, Lab, Object
@@ -16,6 +17,9 @@ TEAM_LABEL = "example.com/team"
 POOL_KEY = "example.com/pool"
 PRIORITY_CLASS = "company-default"
 ENFORCE_LABEL = "pod-security.kubernetes.io/enforce"
+SETTINGS_OF_FLAGS = {"kubeadm": [], "talos": ["default-toleration-seconds"],
+                     "cis": ["anonymous-auth", "admission-plugin/DenyServiceExternalIPs"],
+                     "clouds": ["anonymous-auth", "admission-plugin/DenyServiceExternalIPs"]}
 OUTSIDE_SYSTEM = {"matchExpressions": [
     {"key": "kubernetes.io/metadata.name", "operator": "NotIn", "values": ["kube-system"]}]}
 
@@ -57,13 +61,18 @@ def webhook(kind: str, name: str, matched: Object, client: Object) -> Object:
                           "rules": [matched], "namespaceSelector": OUTSIDE_SYSTEM, "clientConfig": client}]}
 
 
+def webhook_certificate(directory: Path, address: str) -> str:
+    """Writes the files that company.py reads, and returns the caBundle."""
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+                    "-subj", "/CN=injector", "-addext", f"subjectAltName=IP:{address}", "-keyout", "webhook.key",
+                    "-out", "webhook.crt"], cwd=directory, check=True, capture_output=True)
+    return base64.b64encode((directory / "webhook.crt").read_bytes()).decode()
+
+
 @contextlib.contextmanager
 def sidecars(lab: Lab, kind: str) -> Iterator[None]:
-    subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
-                    "-subj", "/CN=injector", "-addext", f"subjectAltName=IP:{CLIENT_ADDRESS}", "-keyout", "webhook.key",
-                    "-out", "webhook.crt"], cwd=lab.directory, check=True, capture_output=True)
     client = {"url": f"https://{CLIENT_ADDRESS}:{company.WEBHOOK_PORT}/",
-              "caBundle": base64.b64encode((lab.directory / "webhook.crt").read_bytes()).decode()}
+              "caBundle": webhook_certificate(lab.directory, CLIENT_ADDRESS)}
     with lab.running("injector", sys.executable, "-B", company.__file__, "inject", kind), \
             lab.created(webhook("Mutating", "company-sidecar", rule("pods"), client)):
         yield
@@ -93,9 +102,18 @@ def policies(lab: Lab, setup: Setup) -> Iterator[None]:
         yield
 
 
-def conform_flags(lab: Lab, setup: Setup) -> list[str]:
-    """Only what a run cannot find out by itself: the company's labels, its node pool, its store and its add-ons."""
-    flags = []
+def declarations(setup: Setup) -> list[Object]:
+    """The settings that look like bugs. The network of the lab does not enforce NetworkPolicies."""
+    settings = ["no-network-policies", *SETTINGS_OF_FLAGS[setup.flags]]
+    settings += ["default-priority-class"] * setup.priority
+    settings += ["mutating-admission"] * (setup.sidecar != "none" or setup.added == "quotas")
+    return [{"finding": "setting", "object": name, "reason": "it is part of the setup"} for name in settings]
+
+
+def conform_flags(directory: Path, setup: Setup) -> list[str]:
+    """Only what a run cannot find out by itself: the company's settings, labels, node pool, store and add-ons."""
+    (directory / "accepted.yaml").write_text(json.dumps(declarations(setup)), encoding="utf-8")
+    flags = [f"--accept={directory}/accepted.yaml"]
     patch: Object = {}
     if setup.labels:
         flags.append(f"--namespace-labels={TEAM_LABEL}=platform")
@@ -104,8 +122,8 @@ def conform_flags(lab: Lab, setup: Setup) -> list[str]:
         toleration = {"key": POOL_KEY, "value": "ci", "effect": "NoSchedule"}
         patch["spec"] = {"nodeSelector": {POOL_KEY: "ci"}, "tolerations": [toleration]}
     if patch:
-        (lab.directory / "pod-patch.yaml").write_text(json.dumps(patch), encoding="utf-8")
-        flags.append(f"--pod-patch={lab.directory}/pod-patch.yaml")
+        (directory / "pod-patch.yaml").write_text(json.dumps(patch), encoding="utf-8")
+        flags.append(f"--pod-patch={directory}/pod-patch.yaml")
     if setup.store == "kine":
         flags.append("--fresh-namespaces")  # README.md describes the bug of kine that a reused name can meet.
     if add_ons := ["ingress"] * setup.traefik + ["metrics-api"] * setup.metrics:
