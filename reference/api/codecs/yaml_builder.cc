@@ -18,54 +18,46 @@ Status Invalid(std::string what) { return {Code::kInvalidArgument, std::move(wha
 // A template's unquoted {{ placeholder }} is a mapping whose key is a mapping.
 Status KeyIsNoScalar() { return Invalid("a key must be a scalar"); }
 
-std::string_view TextOf(const yaml_char_t* text) { return text == nullptr ? "" : reinterpret_cast<const char*>(text); }
-
 }  // namespace
 
-Status YamlBuilder::Read(const YamlPart& part, Extent extent, std::vector<Value>& documents) {
-  YamlEvents events(part);
+Status YamlBuilder::Read(const YamlPart& part, YamlExtent extent, std::vector<Value>& documents) {
   lines_before_ = part.lines_before;
-  for (;;) {
-    if (Status next = events.Next(); !next.ok()) return next;
-    if (events.event().type == YAML_STREAM_END_EVENT) return Status::Ok();
-    if (const Status built = OnEvent(events); !built.ok()) return part.ErrorAt(mark_, built.message());
-    if (events.event().type != YAML_DOCUMENT_END_EVENT) continue;
-    if (!root_.is_null()) documents.push_back(std::exchange(root_, Value()));
-    if (extent == Extent::kFirstDocument) return Status::Ok();
-    anchors_.clear();
-  }
+  return ReadYamlEvents(part, extent, [&](const YamlEvent& event) {
+    const Status built = OnEvent(event, documents);
+    return built.ok() ? built : part.ErrorAt(mark_, built.message());
+  });
 }
 
-Status YamlBuilder::OnEvent(const YamlEvents& events) {
-  const yaml_event_t& event = events.event();
-  mark_ = event.start_mark;
+Status YamlBuilder::OnEvent(const YamlEvent& event, std::vector<Value>& documents) {
+  mark_ = event.mark;
   switch (event.type) {
-    case YAML_SCALAR_EVENT: return OnScalar(event, events.scalar());
-    case YAML_ALIAS_EVENT: return OnAlias(std::string(TextOf(event.data.alias.anchor)));
-    case YAML_SEQUENCE_START_EVENT: return Open(event.data.sequence_start.anchor, false);
-    case YAML_MAPPING_START_EVENT: return Open(event.data.mapping_start.anchor, true);
-    case YAML_SEQUENCE_END_EVENT:
-    case YAML_MAPPING_END_EVENT: return Close();
-    default: return Status::Ok();
+    case YamlEvent::Type::kScalar: return OnScalar(event.scalar, event.anchor);
+    case YamlEvent::Type::kAlias: return OnAlias(std::string(event.anchor));
+    case YamlEvent::Type::kList: return Open(event.anchor, false);
+    case YamlEvent::Type::kMapping: return Open(event.anchor, true);
+    case YamlEvent::Type::kEnd: return Close();
+    case YamlEvent::Type::kDocumentEnd: break;
   }
+  if (!root_.is_null()) documents.push_back(std::exchange(root_, Value()));
+  anchors_.clear();
+  return Status::Ok();
 }
 
-Status YamlBuilder::OnScalar(const yaml_event_t& event, std::string_view text) {
-  const auto& scalar = event.data.scalar;
-  const YamlScalar read{text, TextOf(scalar.tag), scalar.style == YAML_PLAIN_SCALAR_STYLE};
-  Result<Value> value = read.ToValue();
+Status YamlBuilder::OnScalar(const YamlScalar& scalar, std::string_view anchor) {
+  const auto& [text, tag, is_plain] = scalar;
+  Result<Value> value = scalar.ToValue();
   if (scalars_ == Scalars::kText && !(value.ok() && value->is_null())) value = Value(text);
   const size_t bytes = kNodeBytes + text.size();
-  if (scalar.anchor != nullptr && value.ok())
-    anchors_.insert_or_assign(std::string(TextOf(scalar.anchor)), Anchored{Node{*value, bytes}, read.ToKey()});
+  if (!anchor.empty() && value.ok())
+    anchors_.insert_or_assign(std::string(anchor), Anchored{Node{*value, bytes}, scalar.ToKey()});
   if (!ExpectsKey()) return value.ok() ? Put({*std::move(value), bytes}) : value.error();
   Frame& frame = frames_.back();
-  frame.is_merge = text == "<<" && (scalar.plain_implicit != 0 || read.tag == "tag:yaml.org,2002:merge");
+  frame.is_merge = text == "<<" && ((is_plain && tag.empty()) || tag == "!" || tag == "tag:yaml.org,2002:merge");
   if (value.ok() && value->is_string()) {
     SetKey(value->AsString());
     return Status::Ok();
   }
-  const Result<std::string> key = read.ToKey();
+  const Result<std::string> key = scalar.ToKey();
   if (key.ok()) SetKey(*key);
   return key.status();
 }
@@ -87,11 +79,11 @@ Status YamlBuilder::OnAlias(const std::string& name) {
   return key.status();
 }
 
-Status YamlBuilder::Open(const yaml_char_t* anchor, bool is_mapping) {
+Status YamlBuilder::Open(std::string_view anchor, bool is_mapping) {
   if (ExpectsKey()) return KeyIsNoScalar();
   if (frames_.size() >= options_.max_depth) return TooDeep();
-  frames_.push_back({mark_, std::string(TextOf(anchor)), is_mapping, is_mapping ? members_.size() : items_.size()});
-  if (anchor != nullptr) anchors_.insert_or_assign(frames_.back().anchor, Anchored{std::nullopt, KeyIsNoScalar()});
+  frames_.push_back({mark_, std::string(anchor), is_mapping, is_mapping ? members_.size() : items_.size()});
+  if (!anchor.empty()) anchors_.insert_or_assign(frames_.back().anchor, Anchored{std::nullopt, KeyIsNoScalar()});
   return Status::Ok();
 }
 

@@ -16,13 +16,12 @@ class YamlBuilder {
  public:
   // With kText, `1.30` is the string "1.30". Only null keeps its meaning.
   enum class Scalars : unsigned char { kResolved, kText };
-  enum class Extent : unsigned char { kFirstDocument, kAllDocuments };
 
   explicit YamlBuilder(const YamlOptions& options, Scalars scalars = Scalars::kResolved)
       : options_(options), scalars_(scalars) {}
 
   // Appends the documents of the part that are not null.
-  Status Read(const YamlPart& part, Extent extent, std::vector<Value>& documents);
+  Status Read(const YamlPart& part, YamlExtent extent, std::vector<Value>& documents);
 
   // The line of each item of the documents that are lists, from 1.
   const std::vector<int>& item_lines() const { return item_lines_; }
@@ -38,7 +37,7 @@ class YamlBuilder {
     Result<std::string> key;
   };
   struct Frame {
-    yaml_mark_t mark;
+    YamlMark mark;
     std::string anchor;
     bool is_mapping = false;
     size_t first = 0;  // in items_ or members_
@@ -50,10 +49,10 @@ class YamlBuilder {
   };
 
   // The errors of these functions have no position. It is that of `mark_`.
-  Status OnEvent(const YamlEvents& events);
-  Status OnScalar(const yaml_event_t& event, std::string_view text);
+  Status OnEvent(const YamlEvent& event, std::vector<Value>& documents);
+  Status OnScalar(const YamlScalar& scalar, std::string_view anchor);
   Status OnAlias(const std::string& name);
-  Status Open(const yaml_char_t* anchor, bool is_mapping);
+  Status Open(std::string_view anchor, bool is_mapping);
   Status Close();
   Status Put(Node node);
   Status Merge(const Value& source);
@@ -64,7 +63,7 @@ class YamlBuilder {
 
   const YamlOptions options_;
   const Scalars scalars_;
-  yaml_mark_t mark_{};
+  YamlMark mark_;
   size_t lines_before_ = 0;
   std::vector<Frame> frames_;
   // Of all levels that are being read, the innermost last.

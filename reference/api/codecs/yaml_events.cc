@@ -1,7 +1,10 @@
 #include "reference/api/codecs/yaml_events.h"
 
+#include <yaml.h>
+
 #include <algorithm>
 #include <optional>
+#include <string>
 
 #include "reference/base/strings.h"
 
@@ -51,12 +54,47 @@ bool HasEscapedSlash(std::string_view quoted) {
   return false;
 }
 
-}  // namespace
+YamlMark MarkOf(const yaml_mark_t& mark) { return {mark.line, mark.column}; }
 
-Status YamlPart::ErrorAt(const yaml_mark_t& mark, std::string_view what) const {
-  return {Code::kInvalidArgument, "line " + std::to_string(lines_before + mark.line + 1) + ", column " +
-                                      std::to_string(mark.column + 1) + ": " + std::string(what)};
-}
+std::string_view TextOf(const yaml_char_t* text) { return text == nullptr ? "" : reinterpret_cast<const char*>(text); }
+
+class YamlEvents {
+ public:
+  explicit YamlEvents(const YamlPart& part);
+  ~YamlEvents();
+  YamlEvents(const YamlEvents&) = delete;
+  YamlEvents& operator=(const YamlEvents&) = delete;
+
+  // Advances to the next event, which is valid until the next call.
+  Status Next();
+  bool is_at_end() const { return event_.type == YAML_STREAM_END_EVENT; }
+  // Nothing for the start of the stream or of a document.
+  std::optional<YamlEvent> event() const;
+
+ private:
+  static int Read(void* self, unsigned char* buffer, size_t size, size_t* size_read);
+  void Start();
+  bool Rewrite();
+  bool IsTagBeforeComma();
+  Status TakeScalar();
+  Status SyntaxError() const;
+  size_t OffsetOf(const yaml_mark_t& mark);
+
+  YamlPart part_;
+  const bool has_escaped_slash_;
+  std::string rewritten_;  // part_ refers to it after the first Rewrite
+  size_t reparsed_bytes_ = 0;
+  std::string_view unread_;
+  bool lacks_line_end_ = false;
+  yaml_parser_t parser_{};
+  yaml_event_t event_{};
+  size_t delivered_events_ = 0;
+  size_t flow_depth_ = 0;
+  std::string_view scalar_;
+  // The last place that OffsetOf found, in characters and in bytes.
+  size_t known_index_ = 0;
+  size_t known_offset_ = 0;
+};
 
 YamlEvents::YamlEvents(const YamlPart& part) : part_(part), has_escaped_slash_(part.text.contains("\\/")) { Start(); }
 
@@ -100,7 +138,7 @@ Status YamlEvents::Next() {
     case YAML_SCALAR_EVENT: return TakeScalar();
     case YAML_DOCUMENT_START_EVENT:
       if (const auto* version = event_.data.document_start.version_directive; version != nullptr && version->minor != 1)
-        return part_.ErrorAt(event_.start_mark, "found incompatible YAML document");
+        return part_.ErrorAt(MarkOf(event_.start_mark), "found incompatible YAML document");
       break;
     case YAML_SEQUENCE_START_EVENT:
       if (event_.data.sequence_start.style == YAML_FLOW_SEQUENCE_STYLE) ++flow_depth_;
@@ -152,12 +190,12 @@ Status YamlEvents::TakeScalar() {
   if (scalar.style == YAML_PLAIN_SCALAR_STYLE && flow_depth_ > 0) {
     if (!rewritten_.empty() && scalar_.ends_with(kFiller)) scalar_.remove_suffix(kFiller.size());
     if (scalar_.contains('?'))
-      return part_.ErrorAt(event_.start_mark, "in brackets or braces, a value that contains '?' needs quotes");
+      return part_.ErrorAt(MarkOf(event_.start_mark), "in brackets or braces, a value that contains '?' needs quotes");
   }
   if (scalar.style == YAML_DOUBLE_QUOTED_SCALAR_STYLE && has_escaped_slash_) {
     const size_t begin = OffsetOf(event_.start_mark);
     if (HasEscapedSlash(part_.text.substr(begin, OffsetOf(event_.end_mark) - begin)))
-      return part_.ErrorAt(event_.start_mark, "found unknown escape character; write / in place of \\/");
+      return part_.ErrorAt(MarkOf(event_.start_mark), "found unknown escape character; write / in place of \\/");
   }
   return Status::Ok();
 }
@@ -179,7 +217,7 @@ size_t YamlEvents::OffsetOf(const yaml_mark_t& mark) {
 
 Status YamlEvents::SyntaxError() const {
   CHECK(parser_.error != YAML_MEMORY_ERROR) << "out of memory";
-  if (parser_.error == YAML_NO_ERROR) return part_.ErrorAt(event_.end_mark, "a space must follow a tag");
+  if (parser_.error == YAML_NO_ERROR) return part_.ErrorAt(MarkOf(event_.end_mark), "a space must follow a tag");
   if (parser_.error == YAML_READER_ERROR) {
     const std::string_view before = part_.text.substr(0, parser_.problem_offset);
     return part_.ErrorAt({.line = static_cast<size_t>(std::ranges::count(before, '\n')),
@@ -188,11 +226,52 @@ Status YamlEvents::SyntaxError() const {
   }
   if (const std::optional<Status> blank = BlankError(part_, parser_.problem_mark.line)) return *blank;
   std::string what = parser_.problem;
+  const std::string_view line = LineAt(part_.text, parser_.problem_mark.line);
+  if (parser_.problem_mark.column == 0 && line.starts_with("```")) what += "; remove the code fence of Markdown";
   if (parser_.context != nullptr && parser_.context_mark.line != parser_.problem_mark.line) {
     what += " " + std::string(parser_.context) + " that begins in line " +
             std::to_string(part_.lines_before + parser_.context_mark.line + 1);
   }
-  return part_.ErrorAt(parser_.problem_mark, what);
+  return part_.ErrorAt(MarkOf(parser_.problem_mark), what);
+}
+
+std::optional<YamlEvent> YamlEvents::event() const {
+  using enum YamlEvent::Type;
+  const YamlMark mark = MarkOf(event_.start_mark);
+  const auto& data = event_.data;
+  switch (event_.type) {
+    case YAML_SCALAR_EVENT:
+      return YamlEvent{kScalar,
+                       mark,
+                       TextOf(data.scalar.anchor),
+                       {scalar_, TextOf(data.scalar.tag), data.scalar.style == YAML_PLAIN_SCALAR_STYLE}};
+    case YAML_ALIAS_EVENT: return YamlEvent{kAlias, mark, TextOf(data.alias.anchor)};
+    case YAML_SEQUENCE_START_EVENT: return YamlEvent{kList, mark, TextOf(data.sequence_start.anchor)};
+    case YAML_MAPPING_START_EVENT: return YamlEvent{kMapping, mark, TextOf(data.mapping_start.anchor)};
+    case YAML_SEQUENCE_END_EVENT:
+    case YAML_MAPPING_END_EVENT: return YamlEvent{kEnd, mark};
+    case YAML_DOCUMENT_END_EVENT: return YamlEvent{kDocumentEnd, mark};
+    default: return std::nullopt;
+  }
+}
+
+}  // namespace
+
+Status YamlPart::ErrorAt(YamlMark mark, std::string_view what) const {
+  return {Code::kInvalidArgument, "line " + std::to_string(lines_before + mark.line + 1) + ", column " +
+                                      std::to_string(mark.column + 1) + ": " + std::string(what)};
+}
+
+Status ReadYamlEvents(const YamlPart& part, YamlExtent extent,
+                      const std::function<Status(const YamlEvent&)>& on_event) {
+  for (YamlEvents events(part); !events.is_at_end();) {
+    if (Status next = events.Next(); !next.ok()) return next;
+    const std::optional<YamlEvent> event = events.event();
+    if (!event) continue;
+    if (Status handled = on_event(*event); !handled.ok()) return handled;
+    if (event->type == YamlEvent::Type::kDocumentEnd && extent == YamlExtent::kFirstDocument) break;
+  }
+  return Status::Ok();
 }
 
 }  // namespace kp::api

@@ -10,14 +10,19 @@
 //   %YAML 1.2  go-yaml accepts only version 1.1
 #pragma once
 
-#include <yaml.h>  // tidy: allow third-party-header, because only the files of the YAML reader include this one
-
-#include <string>
+#include <functional>
 #include <string_view>
 
+#include "reference/api/codecs/yaml_scalar.h"
 #include "reference/base/status.h"
 
 namespace kp::api {
+
+// Both count from 0.
+struct YamlMark {
+  size_t line = 0;
+  size_t column = 0;
+};
 
 // A part of a file that is parsed by itself.
 struct YamlPart {
@@ -27,45 +32,21 @@ struct YamlPart {
   bool ends_last_line = false;
 
   // "line 3, column 5: what". The mark is relative to the part.
-  Status ErrorAt(const yaml_mark_t& mark, std::string_view what) const;
+  Status ErrorAt(YamlMark mark, std::string_view what) const;
 };
 
-class YamlEvents {
- public:
-  explicit YamlEvents(const YamlPart& part);
-  ~YamlEvents();
-  YamlEvents(const YamlEvents&) = delete;
-  YamlEvents& operator=(const YamlEvents&) = delete;
+struct YamlEvent {
+  enum class Type : unsigned char { kScalar, kAlias, kList, kMapping, kEnd, kDocumentEnd };
 
-  // Advances to the next event, which is valid until the next call.
-  Status Next();
-  const yaml_event_t& event() const { return event_; }
-  // The content of a scalar event.
-  std::string_view scalar() const { return scalar_; }
-
- private:
-  static int Read(void* self, unsigned char* buffer, size_t size, size_t* size_read);
-  void Start();
-  bool Rewrite();
-  bool IsTagBeforeComma();
-  Status TakeScalar();
-  Status SyntaxError() const;
-  size_t OffsetOf(const yaml_mark_t& mark);
-
-  YamlPart part_;
-  const bool has_escaped_slash_;
-  std::string rewritten_;  // part_ refers to it after the first Rewrite
-  size_t reparsed_bytes_ = 0;
-  std::string_view unread_;
-  bool lacks_line_end_ = false;
-  yaml_parser_t parser_{};
-  yaml_event_t event_{};
-  size_t delivered_events_ = 0;
-  size_t flow_depth_ = 0;
-  std::string_view scalar_;
-  // The last place that OffsetOf found, in characters and in bytes.
-  size_t known_index_ = 0;
-  size_t known_offset_ = 0;
+  Type type;
+  YamlMark mark;
+  std::string_view anchor = {};  // the one that a node defines, or that an alias refers to
+  YamlScalar scalar = {};
 };
+
+enum class YamlExtent : unsigned char { kFirstDocument, kAllDocuments };
+
+// Stops at the first error of the text or of `on_event`. An event's texts are valid only during the call.
+Status ReadYamlEvents(const YamlPart& part, YamlExtent extent, const std::function<Status(const YamlEvent&)>& on_event);
 
 }  // namespace kp::api

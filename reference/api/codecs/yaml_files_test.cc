@@ -45,6 +45,8 @@ TEST(YamlFiles, AreRefusedWhereKubectlRefusesThem) {
       {"a: 1\n----\nb: 2\n", "line 2, column 1: invalid document separator"},
       {"%YAML 1.1\n---\na: 1\n", "did not find expected <document start>"},
       {"{}\n{}\n{\"a\": }\n", "line 3: invalid character '}'"},
+      {"{\n// note\n\"a\": 1}", "as JSON: line 2: invalid character '/'"},
+      {"```yaml\na: 1\n```\n", "remove the code fence"},
       {"l: &l [{a: 1}]\nm: {<<: *l}\n", "map merge requires map or sequence of maps"},
       {"name: {{ name }}\n", "line 1, column 8: a key must be a scalar"},
   };

@@ -37,7 +37,8 @@ class JsonStream : JsonParser {
   std::string_view rest() const { return text_.substr(end_); }
 
   Status Error() const {
-    const std::string cause = ParseJson(rest(), {.max_depth = max_depth_}).error().message();
+    const Status error = ParseJson(rest(), {.max_depth = max_depth_}).status();
+    const std::string cause = error.ok() ? ": a key occurs twice" : error.message();
     return {Code::kInvalidArgument,
             "line " + std::to_string(LinesIn(text_.substr(0, at_)) + 1) + cause.substr(cause.find(':'))};
   }
@@ -64,7 +65,7 @@ Status ReadParts(YamlPart rest, YamlBuilder& builder, std::vector<Value>& docume
     }
     YamlPart part = rest;
     part.text = rest.text.substr(0, std::min(rest.text.find("\n---"), rest.text.size()) + 1);
-    if (Status read = builder.Read(part, YamlBuilder::Extent::kAllDocuments, documents); !read.ok()) return read;
+    if (Status read = builder.Read(part, YamlExtent::kAllDocuments, documents); !read.ok()) return read;
     rest.text.remove_prefix(part.text.size());
     if (!rest.text.empty()) rest.lines_before += LinesIn(part.text);
   }
@@ -80,7 +81,7 @@ Result<Value> ParseYaml(std::string_view text, const YamlOptions& options) {
     if (const std::optional<Value> value = stream.Next(); value && Trim(stream.rest()).empty()) return *value;
   }
   std::vector<Value> documents;
-  const Status read = YamlBuilder(options).Read({text}, YamlBuilder::Extent::kFirstDocument, documents);
+  const Status read = YamlBuilder(options).Read({text}, YamlExtent::kFirstDocument, documents);
   if (!read.ok()) return read;
   return documents.empty() ? Value() : documents.front();
 }
@@ -88,6 +89,7 @@ Result<Value> ParseYaml(std::string_view text, const YamlOptions& options) {
 Result<std::vector<Value>> ParseYamlDocuments(std::string_view text, const YamlOptions& options) {
   std::vector<Value> documents;
   YamlPart rest{.text = text, .ends_last_line = true};
+  std::string as_json;
   if (Trim(text).starts_with('{')) {
     JsonStream stream(text, options);
     size_t count = 0;
@@ -97,13 +99,15 @@ Result<std::vector<Value>> ParseYamlDocuments(std::string_view text, const YamlO
     if (Trim(stream.rest()).empty()) return documents;
     // YAML may follow one JSON value, but not several.
     if (count > 1) return stream.Error();
+    if (count == 0) as_json = " (as JSON: " + stream.Error().message() + ")";
     rest.text = stream.rest();
     rest.text.remove_prefix(rest.text.find_first_not_of(" \t\r"));
     ConsumePrefix(rest.text, "\n");
     rest.lines_before = LinesIn(text.substr(0, text.size() - rest.text.size()));
   }
   YamlBuilder builder(options);
-  if (Status read = ReadParts(rest, builder, documents); !read.ok()) return read;
+  if (Status read = ReadParts(rest, builder, documents); !read.ok())
+    return Status(read.code(), read.message() + as_json);
   return documents;
 }
 
