@@ -56,6 +56,10 @@ class Audits(Repository):
             self.refuses(self.audit(".", *QUICK), 2, "leave it out with --exclude")
         self.expect(self.audit(".", *QUICK, "--exclude=rules.yaml"))
 
+    def test_each_document_of_a_manifest_must_be_an_object(self) -> None:
+        for document in ("- apiVersion: v1\n  kind: Service\n", "apiVersion:v1\nkind:Service\n"):
+            self.refuses(self.audit(self.write("web.yaml", workload(), document), *QUICK), 2, "each document")
+
     def test_a_link_to_nothing_is_an_error(self) -> None:
         self.write("web.yaml", workload())
         (self.root / "service.yaml").symlink_to("gone.yaml")
@@ -145,7 +149,8 @@ class Readers(Repository):
     def error_of(self, *words: str) -> str:
         done = subprocess.run([COMMAND[0], *words], cwd=self.root, capture_output=True, text=True, check=False)
         # A kubeconfig belongs to the environment.
-        self.assertEqual(done.returncode, 3 if words[-1].startswith("--kubeconfig") else 2, (words, done.stdout, done.stderr))
+        code = 3 if words[-1].startswith("--kubeconfig") else 2
+        self.assertEqual(done.returncode, code, (words, done.stdout, done.stderr))
         return done.stderr
 
     def errors_about(self, file: str) -> list[str]:

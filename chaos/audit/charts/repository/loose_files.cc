@@ -111,6 +111,9 @@ LooseFile ReadLooseFile(const std::string& path, const std::string& ns) {
     return file;
   }
   for (const Value& object : *objects) AddObject(object, ns, file);
+  const auto is_no_object = [](const Value& each) { return each["kind"].empty() || each["apiVersion"].empty(); };
+  if (!file.entries.empty() && file.error.ok() && std::ranges::any_of(*objects, is_no_object))
+    file.error = {Code::kInvalidArgument, path + ": each document of a manifest needs an apiVersion and a kind"};
   if (!file.error.ok()) file.entries.clear();
   return file;
 }
