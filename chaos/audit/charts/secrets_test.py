@@ -272,7 +272,7 @@ class OnACluster(Planted):
                 0, "chaos", "audit", "deploy/web", "--kubeconfig", self.cluster.kubeconfig, "--image=a", "--plan",
                 "--", "env", *form(text)), is_quoted=False)
 
-    def test_the_log_and_the_events_of_pods_that_nobody_has_named(self):
+    def test_the_last_words_and_the_events_of_pods_that_nobody_has_named(self):
         admin, password = Admin(self.cluster.kubeconfig), Password(self.id(), punctuation="-")
         container = {"name": "a", "image": "kubeproof/testpod", "args": ["sh", "-c", f"echo {password.text}; exit 1"],
                      "terminationMessagePolicy": "FallbackToLogsOnError"}
@@ -287,7 +287,7 @@ class OnACluster(Planted):
                                   "--only=validation/leases/fields")
         self.assertEqual([name for name, text in outputs.items() if password.leaks_in(text)], [])
         self.assertIn("kube-system/agent is not ready", outputs["stdout"])
-        for start in "log: ", "refused ":
+        for start in "Error: ", "refused ":
             self.assertIn(start + password.text, self.linked_text(outputs["results.json"]))
 
     def kubeconfig_with(self, token):
