@@ -51,10 +51,11 @@
         verdict=$(sed -n '1s/# //p' "$folder/summary.md")
         links="$links${links:+, }{\"external_link\": {\"label\": \"$verdict\", \"url\": \"$CI_JOB_URL/artifacts/file/$folder/report.html\"}}"
       done
+      mkdir -p runs
       echo "{\"Reports\": [$links]}" > runs/links.json
       if [ -n "$KUBEPROOF_BASELINE" ] && { [ "$CI_JOB_STATUS" = success ] || [ "$KUBEPROOF_NEW_BASELINE" = true ]; }; then
         # A run that ended early is no baseline.
-        if grep -q '^ "aborted": ""' runs/latest/results.json; then cp runs/latest/results.json "$KUBEPROOF_BASELINE/"; fi
+        if grep -qs '^ "aborted": ""' runs/latest/results.json; then cp runs/latest/results.json "$KUBEPROOF_BASELINE/"; fi
       fi
   artifacts:
     when: always
