@@ -37,7 +37,9 @@
       chmod +x "$program"
       if [ -n "$KUBEPROOF_BASELINE" ]; then
         mkdir -p "$KUBEPROOF_BASELINE"
-        if [ "$KUBEPROOF_NEW_BASELINE" = true ]; then rm -f "$KUBEPROOF_BASELINE/results.json"; fi
+        if [ "$KUBEPROOF_NEW_BASELINE" = true ] && [ -f "$KUBEPROOF_BASELINE/results.json" ]; then
+          mv "$KUBEPROOF_BASELINE/results.json" "$CI_PROJECT_DIR/.kubeproof-earlier-baseline"
+        fi
       fi
       if [ "$KUBEPROOF_UPLOAD_PRIVATE" = true ]; then export KUBEPROOF_PRIVATE_DIR="$CI_PROJECT_DIR/runs/private"; fi
       export PATH="$CI_PROJECT_DIR/.kubeproof:$PATH"
@@ -54,7 +56,8 @@
       mkdir -p runs
       echo "{\"Reports\": [$links]}" > runs/links.json
       if [ -n "$KUBEPROOF_BASELINE" ] && { [ "$CI_JOB_STATUS" = success ] || [ "$KUBEPROOF_NEW_BASELINE" = true ]; }; then
-        # A run that ended early is no baseline.
+        # A run that ended early is no baseline, so the earlier one then stays.
+        if [ -f .kubeproof-earlier-baseline ]; then mv .kubeproof-earlier-baseline "$KUBEPROOF_BASELINE/results.json"; fi
         if grep -qs '^ "aborted": ""' runs/latest/results.json; then cp runs/latest/results.json "$KUBEPROOF_BASELINE/"; fi
       fi
   artifacts:
