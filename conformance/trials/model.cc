@@ -134,7 +134,11 @@ class ModelRun {
     ending.writes = trial.writes();
     if (ending.failure && IsKnown(ending.failure->violation.contradiction)) {
       ending.contradiction = std::exchange(ending.failure, std::nullopt)->violation.contradiction;
-    } else if (ending.failure) {
+      const auto is_known = [this](const Violation& met) { return IsKnown(met.contradiction); };
+      const auto other = std::ranges::find_if_not(trial.contradictions(), is_known);
+      if (other != trial.contradictions().end()) ending.failure = {input, *other};
+    }
+    if (ending.failure) {
       for (const auto* writes : {&t_.writes(), &lane.writes(), &trial.writes()}) {
         ending.failure->writes.insert(ending.failure->writes.end(), writes->begin(), writes->end());
       }

@@ -105,6 +105,20 @@ TEST_F(Models, AContradictionThatAPatchReleaseHasFixedFailsTheBundledCluster) {
   EXPECT_EQ(Run(Contradicted("affinity-selects-excluded-namespaces")).outcome, Outcome::kFail);
 }
 
+TEST_F(Models, AKnownContradictionDoesNotHideOneThatTheReleaseLacks) {
+  const auto meeting = [](const char* name) {
+    return Checking([name](Trial& t, const Value& input) {
+      Agree(t, input);
+      EXPECT_THROW(t.Equal(kNoSevens, "the first number", 7, 0, name), Violation);
+      t.Equal(kNoSevens, "the second number", 8, 0, "aggregation-keeps-manual-rules");
+    });
+  };
+  EXPECT_EQ(Run(meeting("finalizers-do-not-cause-202")).outcome, Outcome::kPass);
+  const reports::TestResult result = Run(meeting("host-ports-of-sidecars-are-ignored"));
+  EXPECT_EQ(result.outcome, Outcome::kFail);
+  EXPECT_THAT(result.message, testing::StartsWith("the first number is 7"));
+}
+
 TEST_F(Models, TheInputsDependOnlyOnTheSeed) {
   const auto inputs_of = [&](uint64_t seed) {
     std::vector<Value> inputs;

@@ -45,17 +45,17 @@ void Trial::OneOf(const Rule& rule, std::string_view what, const Value& actual, 
   if (std::ranges::count(allowed, actual) > 0) return;
   std::vector<std::string> names;
   for (const Value& each : allowed) names.push_back(Shown(each));
-  throw Violation{rule, std::string(what), names.empty() ? "none at all" : Join(names, " or "), Shown(actual),
-                  std::string(contradiction)};
+  throw Met({rule, std::string(what), names.empty() ? "none at all" : Join(names, " or "), Shown(actual),
+             std::string(contradiction)});
 }
 
 void Trial::InRange(const Rule& rule, std::string_view what, int64_t actual, int64_t least, int64_t most,
                     std::string_view contradiction) {
   Count(rule);
   if (least <= actual && actual <= most) return;
-  throw Violation{rule, std::string(what),
-                  actual < least ? "at least " + std::to_string(least) : "at most " + std::to_string(most),
-                  std::to_string(actual), std::string(contradiction)};
+  throw Met({rule, std::string(what),
+             actual < least ? "at least " + std::to_string(least) : "at most " + std::to_string(most),
+             std::to_string(actual), std::string(contradiction)});
 }
 
 void Trial::Becomes(const Rule& rule, std::string_view what, FunctionRef<Value()> read, const Value& expected,
@@ -71,11 +71,15 @@ void Trial::Becomes(const Rule& rule, std::string_view what, FunctionRef<Value()
     });
   } catch (const TestEnd& end) {
     if (is_reading || !end.IsTimeout()) throw;
-    throw Violation{
-        rule, std::string(what), Shown(expected), Shown(last), std::string(contradiction ? contradiction(last) : ""),
-        true};
+    throw Met({rule, std::string(what), Shown(expected), Shown(last),
+               std::string(contradiction ? contradiction(last) : ""), true});
   }
   Count(rule);
+}
+
+Violation Trial::Met(Violation violation) {
+  if (!violation.contradiction.empty()) contradictions_.push_back(violation);
+  return violation;
 }
 
 void Trial::Count(const Rule& rule) {

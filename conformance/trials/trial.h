@@ -55,6 +55,10 @@ class Trial : public Context {
   void Becomes(const Rule& rule, std::string_view what, FunctionRef<api::Value()> read, const api::Value& expected,
                const std::function<std::string_view(const api::Value&)>& contradiction = {});
 
+  // Records a result that a contradiction explains, and returns it. The expectations above do so themselves. A trial
+  // that goes on after it ends with only one contradiction, but fails unless its release is known to have them all.
+  Violation Met(Violation violation);
+
   // Records that one of the model's outcomes has occurred.
   void Saw(std::string_view outcome) { outcomes_.emplace(outcome); }
   // Ends the trial without a verdict, because the documentation says nothing about its input.
@@ -64,6 +68,7 @@ class Trial : public Context {
   void DeleteObjects();
 
   const std::set<std::string>& outcomes() const { return outcomes_; }
+  const std::vector<Violation>& contradictions() const { return contradictions_; }
   int64_t checks() const { return checks_; }
 
  private:
@@ -72,6 +77,7 @@ class Trial : public Context {
   size_t lane_;
   std::string prefix_;
   std::set<std::string> outcomes_;
+  std::vector<Violation> contradictions_;
   int64_t checks_ = 0;
 };
 

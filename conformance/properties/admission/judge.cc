@@ -55,10 +55,12 @@ void Judge::Expect(const Rule& rule, std::string_view what, const Value& actual,
     if (std::ranges::count(documented, each) == 0) documented.push_back(each);
   }
   try {
-    t_.OneOf(rule, what, actual, documented, reading.empty() ? "" : *reading.begin());
+    t_.OneOf(rule, what, actual, documented);
   } catch (const Violation& violation) {
     if (reading.empty()) throw;
-    met_.push_back(violation);
+    for (const std::string_view name : reading) {
+      met_.push_back(t_.Met({rule, violation.what, violation.expected, violation.actual, std::string(name)}));
+    }
   }
 }
 

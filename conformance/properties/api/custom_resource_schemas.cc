@@ -168,7 +168,9 @@ void CheckCustomFields(Trial& t, const SchemaWorld& world, const Value& input) {
     const std::string name = field["name"].str();
     const Value normalized = schemas::Normalized(schema, Obj({{name, field["value"]}}));
     const std::vector<schemas::Flaw> flaws = schemas::FlawsOf(schema, normalized);
-    std::string known(schemas::LostFractionIn(schema, normalized));
+    // A lost fraction does not explain why a flaw of another value is overlooked.
+    const bool is_about_number = flaws.empty() || flaws[0].value.is_number();
+    std::string known(is_about_number ? schemas::LostFractionIn(schema, normalized) : "");
     if (way == "status" && flaws.size() == 1 && flaws[0].keyword == "x-kubernetes-embedded-resource")
       known = "embedded-resources-in-a-status-are-not-validated";
     // A second flaw would hide that the first is overlooked.

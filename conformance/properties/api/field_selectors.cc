@@ -298,7 +298,13 @@ class FieldSelection {
     const bool names_replicas =
         kind_ == "replicasets" && FieldSelectorOf(selector).find("status.") != std::string::npos;
     if (names_replicas && listed == Value(400)) return "replica-sets-cannot-select-replicas";
-    return NamesPodIPs(selector) ? "pod-ips-select-nothing" : "";
+    if (!NamesPodIPs(selector)) return "";
+    Value without_addresses = Value::EmptyObject();
+    for (const auto& [name, pod] : objects_) {
+      if (MeetsFields(pod.Without({"status", "podIPs"}), selector))
+        without_addresses = without_addresses.With(KeyOf(pod), true);
+    }
+    return listed == without_addresses ? "pod-ips-select-nothing" : "";
   }
 
   // A Thing has a namesake in another namespace, which every second list includes.

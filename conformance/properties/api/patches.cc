@@ -177,21 +177,42 @@ Value AfterMergePatch(const Value& target, const Value& patch) {
   return result;
 }
 
-// The known contradiction by which an operation that must fail has the result `actual`.
+// Replaces the indexes -1 and 00 by those for which Kubernetes takes them. An insertion at -1 appends.
+std::string WithValidIndexes(const Value& document, std::string_view pointer, std::string_view op) {
+  const std::vector<std::string_view> tokens = Split(pointer.substr(1), '/');
+  std::string valid;
+  for (const std::string_view& token : tokens) {
+    const Value parent = Pointed(document, valid).value_or(Value());
+    const bool inserts = &token == &tokens.back() && (op == "add" || op == "copy" || op == "move");
+    const std::string last = inserts ? "-" : std::to_string(std::ssize(parent.items()) - 1);
+    valid += "/" + (!parent.is_array() ? std::string(token)
+                    : token == "-1"    ? last
+                    : token == "00"    ? "0"
+                                       : std::string(token));
+  }
+  return valid;
+}
+
+// The known contradiction by which an operation that must fail has exactly the result `actual`.
 std::string_view LeniencyOf(const Value& document, const Value& operation, const Value& actual) {
   const std::string op = operation["op"].str();
-  const std::string path = operation["path"].str();
-  const std::string from = operation["from"].str();
-  if (!actual.is_object()) return "";
-  const std::string tokens = path + from + "/";
-  if (tokens.find("/-1/") != std::string::npos || tokens.find("/00/") != std::string::npos)
+  const bool has_source = op == "copy" || op == "move";
+  const std::string from = has_source ? WithValidIndexes(document, operation["from"].AsString(), "") : "";
+  const std::optional<Value> rest = op == "move" ? Edited(document, from, std::nullopt) : document;
+  if (!rest) return "";
+  const std::string path = WithValidIndexes(*rest, operation["path"].AsString(), op);
+  const auto is_actual = [&](const std::optional<Value>& result) { return result && (*result)["spec"] == actual; };
+  if (op == "move" && path.starts_with(from + "/"))
+    return is_actual(Edited(*rest, path, Pointed(document, from))) ? "json-patch-moves-an-item-into-itself" : "";
+  if (is_actual(AfterOperation(document, operation.With("path", path).With("from", from))))
     return "json-patch-accepts-invalid-indexes";
-  if (op == "move" && path.starts_with(from + "/")) return "json-patch-moves-an-item-into-itself";
   const std::string source = op == "copy" ? from : path;
   const bool is_member = Pointed(document, source.substr(0, source.rfind('/'))).value_or(Value()).is_object();
-  if (!is_member || (op != "replace" && op != "copy" && op != "test")) return "";
-  const bool null_would_do = AfterOperation(*Edited(document, source, Value()), operation).has_value();
-  return null_would_do && !Pointed(document, source) ? "json-patch-takes-missing-members-for-null" : "";
+  if (!is_member || Pointed(document, source)) return "";
+  const bool is_like_null =
+      op == "test" ? operation["value"].is_null() && is_actual(document)
+                   : (op == "replace" || op == "copy") && is_actual(Edited(document, path, operation["value"]));
+  return is_like_null ? "json-patch-takes-missing-members-for-null" : "";
 }
 
 Value WithoutNullsInArrays(Value value, bool is_inside = false) {

@@ -334,7 +334,7 @@ class SliceTrial {
     for (const auto& [name, slice] : PresentObjects(t_, *watch_)) {
       if (slice["endpoints"].empty()) continue;
       t_.InRange(kSlicePorts, "the number of ports of " + name, std::ssize(slice["ports"].items()), 1, 100,
-                 "endpoint-slice-without-ports");
+                 slice["ports"].empty() ? "endpoint-slice-without-ports" : "");
       const Value& spec = VersionsOf(slice).back()["spec"];
       for (const Value& port : spec["ports"].items()) {
         for (const Value& listed : slice["ports"].items()) {

@@ -163,20 +163,21 @@ class ServiceTrial {
     const Context::ApiResult result =
         is_valid && no.known_refusal.empty() ? Insist(kValidService, what, wanted, send) : Answered(send());
     if (is_valid && !result.ok())
-      contradiction_ = Violation{kValidService, what, "accepted", "rejected", std::string(no.known_refusal)};
+      contradiction_ = t_.Met({kValidService, what, "accepted", "rejected", std::string(no.known_refusal)});
     if (!no.reasons.empty()) {
       t_.Equal(kValidService, what + ", where " + no.reasons[0] + ",", result.ok() ? "accepted" : "rejected",
                "rejected");
       t_.Saw("rejected");
     }
     if (!result.ok()) return;
-    if (!no.contradiction.empty() && !contradiction_) {
-      contradiction_ = Violation{kValidService, what + ", where " + no.ignored_reason + ",", "rejected", "accepted",
-                                 std::string(no.contradiction)};
+    if (!no.contradiction.empty()) {
+      contradiction_ = t_.Met({kValidService, what + ", where " + no.ignored_reason + ",", "rejected", "accepted",
+                               std::string(no.contradiction)});
     }
     if (Is(spec, "ExternalName") && spec["ports"] != stored_["ports"]) {
-      t_.Equal(kStoredService, "the list of node ports after " + what, NodePortsOf((*result)["spec"]),
-               Value::EmptyArray(), "external-name-service-accepts-a-node-port");
+      const Value ports = NodePortsOf((*result)["spec"]);
+      t_.Equal(kStoredService, "the list of node ports after " + what, ports, Value::EmptyArray(),
+               ports == NodePortsOf(spec) ? "external-name-service-accepts-a-node-port" : "");
     }
     JudgeFields(spec, (*result)["spec"], " after " + what);
     JudgeAddresses(spec, (*result)["spec"], " after " + what);

@@ -242,26 +242,43 @@ struct Neighbourhood {
   }
 };
 
-bool DependsOnNamespaceLabels(const Neighbourhood& right) {
+// The effect of the wrong reading of kSelectsExcluded on one node.
+struct Misreading {
+  bool may_allow = true;
+  bool may_forbid = false;
+  bool differs = false;  // in the verdict or in the score
+};
+
+std::map<std::string, Misreading> MisreadingsOf(const Neighbourhood& right) {
   Neighbourhood wrong = right;
   wrong.forgets_namespace_labels = true;
   const auto view = [](const Neighbourhood& around, const Value& node) {
     const std::optional<Verdict> verdict = around.Judge(node);
     return std::tuple(verdict && verdict->is_allowed, verdict ? verdict->contradiction : "silent", around.Sums(node));
   };
-  return std::ranges::any_of(right.stage.nodes(),
-                             [&](const Value& node) { return view(right, node) != view(wrong, node); });
+  std::map<std::string, Misreading> by_node;
+  for (const Value& node : right.stage.nodes()) {
+    const auto misread = view(wrong, node);
+    const auto& [is_allowed, doubt, sums] = misread;
+    by_node[node["name"].str()] = {.may_allow = is_allowed || !doubt.empty(),
+                                   .may_forbid = !is_allowed || !doubt.empty(),
+                                   .differs = view(right, node) != misread};
+  }
+  return by_node;
 }
 
 void Place(Stage& stage, const Value& pod, const Neighbourhood& around) {
-  const bool may_meet_regression = DependsOnNamespaceLabels(around);
+  std::map<std::string, Misreading> misreadings = MisreadingsOf(around);
   try {
     stage.Place(
         pod, [&](const Value& node) { return around.Judge(node); }, around.Order());
   } catch (Violation& violation) {
-    if (may_meet_regression && violation.contradiction.empty() && !violation.is_timeout) {
+    const Misreading expected = misreadings[violation.expected];
+    const Misreading actual = misreadings[violation.actual];
+    const bool is_explained =
+        violation.actual == kNowhere ? expected.may_forbid : actual.may_allow && (actual.differs || expected.differs);
+    if (is_explained && violation.contradiction.empty() && !violation.is_timeout)
       violation.contradiction = kSelectsExcluded;
-    }
     throw;
   }
 }

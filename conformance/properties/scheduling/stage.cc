@@ -316,8 +316,9 @@ void Stage::Place(const Value& pod, FunctionRef<std::optional<Verdict>(const Val
       if (!verdict->is_allowed) forbidden = forbidden.Append(nodes_[i]["name"]);
     } else if (!deferred_) {
       const std::string node = Ask(pod, {i}, {}, name);
+      const bool is_possible = node == kNowhere || node == nodes_[i]["name"].AsString();
       return Equal(verdict->rule, what, node, verdict->is_allowed ? nodes_[i]["name"] : kNowhere,
-                   verdict->contradiction);
+                   is_possible ? verdict->contradiction : "");
     }
   }
   const auto choice = static_cast<size_t>(pod["choice"].AsInt());

@@ -144,7 +144,7 @@ Value Stage::Edit(const client::Resource& resource, const Value& object, const V
 
 void Stage::Note(const Rule& rule, std::string what, std::string actual, std::string expected,
                  std::string contradiction) {
-  noted_ = {rule, std::move(what), std::move(expected), std::move(actual), std::move(contradiction)};
+  noted_ = t_.Met({rule, std::move(what), std::move(expected), std::move(actual), std::move(contradiction)});
 }
 
 void Stage::ExcuseSurplusPod() {
