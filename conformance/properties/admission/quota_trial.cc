@@ -42,12 +42,13 @@ Value Canonical(const Value& amounts) {
   return all;
 }
 
+enum class Pace : unsigned char { kFast, kSlow };
+
 // One attempt at a trial.
 class QuotaPlay {
  public:
-  QuotaPlay(Trial& t, const Counted& counted, const std::vector<std::string_view>& contradictions, int attempt,
-            Duration patience)
-      : t_(t), counted_(counted), usage_(counted), judge_(t, contradictions), attempt_(attempt), patience_(patience) {}
+  QuotaPlay(Trial& t, const Counted& counted, const std::vector<std::string_view>& contradictions, Pace pace)
+      : t_(t), counted_(counted), usage_(counted), judge_(t, contradictions), is_slow_(pace == Pace::kSlow) {}
 
   void Run(const Value& input) {
     is_patient_ = input["patient"].AsBool() && IsCalmSimulation(t_);
@@ -83,9 +84,9 @@ class QuotaPlay {
 
  private:
   void Pause() {
-    if (attempt_ > 0) t_.Sleep(attempt_ * attempt_ * 1s);
+    if (is_slow_) t_.Sleep(4s);
   }
-  std::string NewName() { return t_.Name(std::to_string(attempt_) + "-" + std::to_string(names_++)); }
+  std::string NewName() { return t_.Name((is_slow_ ? "1-" : "0-") + std::to_string(names_++)); }
 
   std::vector<Value> Verdicts(const Value& old, const Value& object, const Reading& reading) const {
     Admission admission = Admission::kAdmitted;
@@ -335,8 +336,8 @@ class QuotaPlay {
   const Counted& counted_;
   QuotaUsage usage_;
   Judge judge_;
-  int attempt_;
-  Duration patience_;
+  bool is_slow_;
+  Duration patience_ = is_slow_ ? 30s : 10s;
   bool is_patient_ = false;
   int names_ = 0;
   Value first_object_;
@@ -349,23 +350,28 @@ class QuotaPlay {
 }  // namespace
 
 // Admission and the controller both write status.used, each from its own caches. If one of those lags, the usage can be
-// wrong until the controller's periodic recount, minutes later. Outside a calm simulation, a trial that does not settle
-// therefore starts again with pauses between its steps, and only the slowest attempt can fail.
+// wrong until the controller's periodic recount, minutes later, which would also repair the effect of a bug. Outside a
+// calm simulation, a trial that does not settle is therefore played again with pauses in which the caches catch up.
+// That can show a bug, but it cannot show that the first result was none, so the trial then fails or has no verdict.
 void CheckQuotaTrial(Trial& t, const Value& input, const Counted& counted,
                      const std::vector<std::string_view>& contradictions) {
-  if (IsCalmSimulation(t)) return QuotaPlay(t, counted, contradictions, 0, 10s).Run(input);
-  for (int attempt = 0; attempt < 2; ++attempt) {
-    try {
-      return QuotaPlay(t, counted, contradictions, attempt, 3s).Run(input);
-    } catch (const Violation& violation) {
-      if (!violation.is_timeout) throw;
-      t.Step(violation.what + " stays " + violation.actual + ", so the trial starts again more slowly");
-    }
-    t.DeleteObjects();
+  std::string unsettled;
+  try {
+    return QuotaPlay(t, counted, contradictions, Pace::kFast).Run(input);
+  } catch (const Violation& violation) {
+    if (!violation.is_timeout || IsCalmSimulation(t)) throw;
+    unsettled = violation.what + " stayed " + violation.actual;
   }
-  const auto play = [&] { QuotaPlay(t, counted, contradictions, 2, 30s).Run(input); };
-  // A write that is repeated after a lost answer is charged twice.
-  t.UnderFaults() ? t.Once(play) : play();
+  t.Step(unsettled + ", so the trial starts again with pauses");
+  t.DeleteObjects();
+  const auto play = [&] { QuotaPlay(t, counted, contradictions, Pace::kSlow).Run(input); };
+  try {
+    // A write that is repeated after a lost answer is charged twice.
+    t.UnderFaults() ? t.Once(play) : play();
+  } catch (const Violation& violation) {
+    if (violation.contradiction.empty()) throw;
+  }
+  t.Discard(unsettled + ", but not with pauses between the steps");
 }
 
 }  // namespace kp::conformance
