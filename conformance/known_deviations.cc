@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "conformance/cases.h"
+#include "conformance/known_assertions.h"
 #include "reference/api/codecs/yaml_files.h"
 #include "reference/base/strings.h"
 #include "reports/reason.h"
@@ -52,6 +53,15 @@ bool IsDay(const std::string& text) {
 
 enum class Origin : unsigned char { kUser, kEmbedded };
 
+// Returns no texts if any is missing, or would match every failure.
+std::vector<std::string> AssertionsIn(const api::Value& value) {
+  std::vector<std::string> texts;
+  if (value.is_string()) texts.emplace_back(Trim(value.AsString()));
+  for (const api::Value& item : value.items()) texts.emplace_back(Trim(item.AsString()));
+  const auto is_blank = [](const std::string& text) { return text.find_first_not_of("* ") == std::string::npos; };
+  return std::ranges::any_of(texts, is_blank) ? std::vector<std::string>() : texts;
+}
+
 KnownDeviation ReadOne(const api::Value& item, Origin origin, const Catalogue& catalogue, const std::string& where,
                        std::vector<std::string>& problems) {
   KnownDeviation expected;
@@ -70,9 +80,13 @@ KnownDeviation ReadOne(const api::Value& item, Origin origin, const Catalogue& c
       problems.push_back(where + key + " is missing");
   }
   expected.seen = item["seen"].str();
+  expected.assertions = AssertionsIn(item["assertion"]);
+  if (expected.assertions.empty() && (item.Has("assertion") || origin == Origin::kEmbedded))
+    problems.push_back(where + "assertion must be the end of the test's failure message, or a list of such texts");
   for (const api::Member& member : item.members()) {
     const std::string key(member.key.text());
-    if (key != "seen" && std::ranges::none_of(fields, [&](const auto& field) { return key == field.first; })) {
+    if (key != "seen" && key != "assertion" &&
+        std::ranges::none_of(fields, [&](const auto& field) { return key == field.first; })) {
       problems.push_back(where + "unknown key '" + key + "'");
     }
   }
@@ -141,10 +155,19 @@ std::vector<KnownDeviation> BuiltinDeviations(std::string_view version) {
 }
 
 void ApplyDeviations(const std::vector<KnownDeviation>& expected, WallTime now, reports::TestResult& result) {
-  const auto known = std::ranges::find(expected, result.id, &KnownDeviation::id);
+  const auto unknown_check = [&](const KnownDeviation& entry) -> std::optional<std::string> {
+    if (result.outcome != Outcome::kFail || entry.assertions.empty()) return std::nullopt;
+    return UnknownCheckIn(result.failure.empty() ? result.message : result.failure, entry.assertions);
+  };
+  auto known = std::ranges::find_if(
+      expected, [&](const KnownDeviation& entry) { return entry.id == result.id && !unknown_check(entry); });
+  if (known == expected.end()) known = std::ranges::find(expected, result.id, &KnownDeviation::id);
   if (known == expected.end()) return;
   const std::string why = known->reason + " (" + known->link + ")";
-  if (result.outcome == Outcome::kPass) {
+  if (const std::optional<std::string> check = unknown_check(*known)) {
+    result.message += "\nthe test has a known bug, which fails elsewhere: " + why + "\n  not known: " + *check;
+    for (const std::string& assertion : known->assertions) result.message += "\n  known: " + assertion;
+  } else if (result.outcome == Outcome::kPass) {
     if (known->pass == KnownDeviation::Pass::kNews) result.news.push_back("a known bug did not show: " + why);
     if (known->pass != KnownDeviation::Pass::kFailure) return;
     result.outcome = Outcome::kFail;

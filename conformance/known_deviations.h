@@ -3,13 +3,15 @@
 //   - id: store/compaction/keeps-the-deletion-at-its-revision
 //     target: "3.4.0-3.4.35, 3.5"        # versions that the server gives: one, some or a whole series
 //     seen: "3.4.23"                     # where it was seen; further words say when it shows, if not always
+//     assertion: "the events: expected *, got []"  # or a list; how the message ends, as in known_assertions.h
 //     reason: the tombstone at the compaction revision is dropped
 //     link: https://github.com/etcd-io/etcd/issues/18089
 //     expires: "2027-12-31"              # after that day it is a failure again
 //
 // Kept in conformance/expected/*.yaml, embedded in the binary; `--extra-expected-failures FILE` adds the user's own,
 // and `--expected-failures FILE` replaces them. The embedded ones do not expire, and their target has an open end, as
-// in "1.29-", until a release has been seen to pass.
+// in "1.29-", until a release has been seen to pass. Each of them has an assertion. A user's entry without one matches
+// every failure of its test.
 #pragma once
 
 #include <string>
@@ -30,6 +32,7 @@ struct KnownDeviation {
   std::string link;
   std::string expires;  // "2027-12-31", the last day; "" for an embedded one
   std::string seen;
+  std::vector<std::string> assertions;
   // A pass fails the run if the user has listed the deviation, and is no news if the bug does not always show.
   enum class Pass : unsigned char { kFailure, kNews, kUsual };
   Pass pass = Pass::kFailure;
@@ -50,7 +53,8 @@ bool AppliesTo(const KnownDeviation& deviation, std::string_view version);
 // Those in the binary for this version.
 std::vector<KnownDeviation> BuiltinDeviations(std::string_view version);
 
-// Turns a failure that is known into an expected one, and treats a pass as KnownDeviation::pass says.
+// Turns a failure into an expected one if an entry of its test matches each of its failed checks, and treats a pass as
+// KnownDeviation::pass says.
 void ApplyDeviations(const std::vector<KnownDeviation>& expected, WallTime now, reports::TestResult& result);
 
 }  // namespace kp::conformance

@@ -28,6 +28,38 @@ TEST(KnownDeviations, ExcuseAKnownFailureUntilTheyExpire) {
   EXPECT_EQ(Applied(Outcome::kFail, "2025-06-30T12:00:00Z", "store/kv/other").outcome, Outcome::kFail);
 }
 
+reports::TestResult FailedWith(const std::string& yaml, std::string message) {
+  reports::TestResult result{.id = "store/kv/needs-a-key", .outcome = Outcome::kFail, .message = std::move(message)};
+  ApplyDeviations(*ParseDeviations("f", yaml), *ParseRfc3339("2025-06-30T12:00:00Z"), result);
+  return result;
+}
+
+std::string EntryWith(const std::string& assertion) {
+  return std::string(kEntry).insert(kEntry.find("reason"), "assertion: " + assertion + ", ");
+}
+
+TEST(KnownDeviations, ExcuseOnlyTheFailureThatTheyName) {
+  const std::string entry = EntryWith("'the code of *: expected 3, got 14'");
+  EXPECT_EQ(FailedWith(entry, "the code of a: expected 3, got 14").outcome, Outcome::kExpectedFailure);
+  const reports::TestResult other = FailedWith(entry, "the code of a: expected 3, got 7");
+  EXPECT_EQ(other.outcome, Outcome::kFail);
+  EXPECT_THAT(other.message, testing::StartsWith("the code of a: expected 3, got 7\nthe test has a known bug, which "
+                                                 "fails elsewhere: it crashes (https://x)"));
+  EXPECT_EQ(FailedWith(std::string(kEntry), "anything").outcome, Outcome::kExpectedFailure);
+}
+
+TEST(KnownDeviations, ATestMayHaveSeveralAssertionsAndSeveralEntries) {
+  EXPECT_EQ(FailedWith(EntryWith("[one, two]"), "two\none").outcome, Outcome::kExpectedFailure);
+  EXPECT_EQ(FailedWith(EntryWith("one") + EntryWith("two"), "two").outcome, Outcome::kExpectedFailure);
+}
+
+TEST(KnownDeviations, AnAssertionMustSaySomething) {
+  for (const char* assertion : {"''", "'* *'", "[]", "[one, [two]]", "{a: b}", "null"}) {
+    EXPECT_THAT(ParseDeviations("f", EntryWith(assertion)).status().message(), HasSubstr("assertion must be"))
+        << assertion;
+  }
+}
+
 TEST(KnownDeviations, APassOfAKnownFailureIsReported) {
   EXPECT_EQ(Applied(Outcome::kPass, "2025-06-30T12:00:00Z").outcome, Outcome::kFail);
   EXPECT_EQ(Applied(Outcome::kNotApplicable, "2025-06-30T12:00:00Z").outcome, Outcome::kNotApplicable);
@@ -85,8 +117,8 @@ TEST(KnownDeviations, NameTheCauseOfAMalformedFile) {
   for (const auto& [yaml, words] : cases) EXPECT_THAT(ParseDeviations("f", yaml).status().message(), HasSubstr(words));
 }
 
-reports::TestResult OnRelease(std::string_view version, std::string id, Outcome outcome) {
-  reports::TestResult result{.id = std::move(id), .outcome = outcome};
+reports::TestResult OnRelease(std::string_view version, std::string id, Outcome outcome, std::string message = "") {
+  reports::TestResult result{.id = std::move(id), .outcome = outcome, .message = std::move(message)};
   ApplyDeviations(BuiltinDeviations(version), *ParseRfc3339("2099-01-01T00:00:00Z"), result);
   return result;
 }
@@ -107,8 +139,27 @@ TEST(KnownDeviations, APassIsNoNewsIfTheBugDependsOnTiming) {
 
 TEST(KnownDeviations, AnOpenOneCoversFutureReleasesAndDoesNotExpire) {
   const std::string id = "services/address/cannot-become-none";
-  EXPECT_EQ(OnRelease("1.99.0", id, Outcome::kFail).outcome, Outcome::kExpectedFailure);
-  EXPECT_EQ(OnRelease("1.28.9", id, Outcome::kFail).outcome, Outcome::kFail);
+  const std::string message =
+      "expected 422 Invalid, got Unreachable (599): UNAVAILABLE: connection lost: stream reset by the peer";
+  EXPECT_EQ(OnRelease("1.99.0", id, Outcome::kFail, message).outcome, Outcome::kExpectedFailure);
+  EXPECT_EQ(OnRelease("1.28.9", id, Outcome::kFail, message).outcome, Outcome::kFail);
+}
+
+// The lists are parsed as a whole for any version, which CHECKs that each entry has an assertion.
+TEST(KnownDeviations, NoEmbeddedOneExcusesATerminatingNamespace) {
+  const std::string message =
+      "create statefulsets/a: Forbidden (403): statefulsets.apps \"a\" is forbidden: unable to create new content in "
+      "namespace b because it is being terminated";
+  for (const char* version : {"1.29.4", "1.30.3", "1.32.3", "1.34.0", "1.37.3", "3.4.16", "3.7.4"}) {
+    const std::vector<KnownDeviation> known = BuiltinDeviations(version);
+    EXPECT_FALSE(known.empty()) << version;
+    for (const KnownDeviation& each : known) {
+      EXPECT_FALSE(each.assertions.empty()) << each.id;
+      reports::TestResult result{.id = each.id, .outcome = Outcome::kFail, .message = message};
+      ApplyDeviations(known, {}, result);
+      EXPECT_EQ(result.outcome, Outcome::kFail) << each.id;
+    }
+  }
 }
 
 TEST(KnownDeviations, SayWhatIsWrongInTheFile) {
@@ -117,8 +168,6 @@ TEST(KnownDeviations, SayWhatIsWrongInTheFile) {
             "f: line 1: link is missing\nf: line 1: unknown key 'by'\nf: line 1: unknown behaviour store/no/such\n"
             "f: line 1: expires must look like 2027-12-31");
 }
-
-TEST(KnownDeviations, TheBuiltinListsAreSound) { EXPECT_NO_FATAL_FAILURE(BuiltinDeviations("3.4.23")); }
 
 }  // namespace
 }  // namespace kp::conformance

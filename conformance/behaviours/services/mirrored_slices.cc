@@ -15,9 +15,10 @@ Value CreateManualEndpoints(Context& t) {
 }
 
 // Returns the name of the slice.
-std::string AwaitMirrorOf(Context& t, const Value& endpoints) {
+std::string AwaitMirrorOf(Context& t, const Value& endpoints,
+                          std::string_view what = "the Endpoints own one EndpointSlice, which has their address") {
   std::vector<Value> slices;
-  t.Eventually("the Endpoints own one EndpointSlice, which has their address", [&] {
+  t.Eventually(what, [&] {
     slices = t.MustList(client::kEndpointSlices, {.label_selector = "kubernetes.io/service-name=manual"});
     return slices.size() == 1 && ControllerOf(slices[0])["uid"].AsString() == UidOf(endpoints) &&
            slices[0]["endpoints"][0]["addresses"] == Arr({kMirroredAddress});
@@ -33,7 +34,7 @@ BEHAVIOUR("services/slices/edits-of-mirrored-ones-are-undone") {
   const std::string slice = AwaitMirrorOf(t, endpoints);
   const Value edit = Obj({{"endpoints", Arr({Obj({{"addresses", Arr({"192.0.2.8"})}})})}});
   t.MustPatch(client::kEndpointSlices, slice, client::PatchType::kMerge, edit);
-  AwaitMirrorOf(t, endpoints);
+  AwaitMirrorOf(t, endpoints, "the edit is undone");
 }
 
 BEHAVIOUR("services/slices/mirror-endpoints-recreated-while-the-controller-was-away") {
@@ -44,7 +45,7 @@ BEHAVIOUR("services/slices/mirror-endpoints-recreated-while-the-controller-was-a
     t.MustDelete(client::kEndpoints, "manual");
     endpoints = CreateManualEndpoints(t);
   });
-  AwaitMirrorOf(t, endpoints);
+  AwaitMirrorOf(t, endpoints, "the new Endpoints own the only EndpointSlice");
 }
 
 }  // namespace kp::conformance
