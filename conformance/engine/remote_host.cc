@@ -11,6 +11,7 @@
 #include "conformance/engine/left_out.h"
 #include "conformance/engine/quick_run.h"
 #include "conformance/engine/remote_faults.h"
+#include "conformance/engine/remote_flags.h"
 #include "conformance/engine/remote_offers.h"
 #include "conformance/engine/server_diagnosis.h"
 #include "conformance/engine/set_aside.h"
@@ -27,7 +28,6 @@
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 #include "reference/containers/kernel/interruption.h"
-#include "reports/replay_command.h"
 
 namespace kp::cli {
 namespace {
@@ -301,15 +301,7 @@ class RemoteHost : public BackendHost {
 
   std::string ServerIdentity() const override { return identity_; }
   std::string ServerVersion() const override { return release_.version(); }
-  std::string RecipeFlags() const override {
-    const std::string add_ons = Join(shape_.required_add_ons, ",");
-    return Where() + (add_ons.empty() ? "" : " --require-add-ons " + add_ons) + (shape_.slow ? " --slow" : "") +
-           (shape_.faults ? " --faults" : "") + (shape_.allow_disruptive ? " --allow-disruptive" : "") +
-           (shape_.allow_no_pods ? " --allow-no-pods" : "") + (shape_.fresh_namespaces ? " --fresh-namespaces" : "") +
-           (shape_.docker_config.empty() ? "" : " --docker-config " + reports::ShellWord(shape_.docker_config)) +
-           (shape_.pod_patch_file.empty() ? "" : " --pod-patch " + reports::ShellWord(shape_.pod_patch_file)) +
-           LabelFlags();
-  }
+  std::string RecipeFlags() const override { return RemoteReplayFlags(shape_); }
 
  private:
   Status LookForFaults(fixtures::Cluster& cluster) {
@@ -357,20 +349,8 @@ class RemoteHost : public BackendHost {
         FindExclusions(cluster, planned_, {shape_, release_, apis_, admitted_, ns.empty() ? mark_ + "-dry-run" : ns});
   }
 
-  std::string Where() const {
-    const std::string file =
-        shape_.kubeconfig.empty() ? "--backend remote" : "--kubeconfig " + reports::ShellWord(shape_.kubeconfig);
-    return file + (shape_.context.empty() ? "" : " --context " + reports::ShellWord(shape_.context));
-  }
-  std::string LabelFlags() const {
-    std::string flags;
-    for (const api::Member& label : shape_.namespace_labels.members()) {
-      flags += " --namespace-labels " + std::string(label.key.text()) + "=" + label.value.str();
-    }
-    return flags;
-  }
   std::string CleanUpCommand() const {
-    return "kubeproof conform " + Where() + " --clean-up" + (mark_.empty() ? "" : "=" + mark_);
+    return "kubeproof conform " + KubeconfigFlags(shape_) + " --clean-up" + (mark_.empty() ? "" : "=" + mark_);
   }
   Status Left(const std::string& why) const {
     return {Code::kUnavailable, why + "; to delete the objects that the tests created, run: " + CleanUpCommand()};

@@ -78,7 +78,7 @@ std::vector<ForeignObject> CreateWriteProbes(Context& t) {
   std::erase_if(models, [](const Creation& each) {
     const bool costs_money =
         each.resource == client::kPersistentVolumeClaims || each.sent["spec"]["type"] == Value("LoadBalancer");
-    return !each.resource.namespaced || each.dry_run || costs_money;
+    return !each.resource.namespaced || each.dry_run || each.made.is_null() || costs_money;
   });
   if (t.id().starts_with("api/")) models.push_back({client::kConfigMaps, Value::EmptyObject(), {}, ""});
   if (t.id().starts_with("namespaces/")) models.insert(models.begin(), {client::kNamespaces, {}, {}, ""});

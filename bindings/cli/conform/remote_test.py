@@ -301,7 +301,7 @@ class Stranger(Conform):
             "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "builder"}})
         kubeconfig = self.file("config", self.kubeconfig("token: " + self.token("builder")))
         ids = [BEHAVIOUR, "scheduling/priority/comes-with-the-class", "auth/rbac/denies-what-nothing-allows"]
-        results, _ = self.outcomes(kubeconfig, ids)
+        results, _ = self.outcomes(kubeconfig, ids, code=4)  # their areas have no other test
         self.assertEqual(["pass", "not-applicable", "not-applicable"], [results[each]["outcome"] for each in ids])
         self.assertIn("create priorityclasses.scheduling.k8s.io", results[ids[1]]["message"])
         self.assertRegex(results[ids[2]]["message"], "may not .*impersonate")
@@ -363,7 +363,7 @@ class Stranger(Conform):
             if creates("namespaces", method, path) and "team" not in json.loads(body)["metadata"]["labels"]:
                 return refusal('admission webhook "labels" denied the request: want label team')
             if creates("pods", method, path):
-                return refusal('pods "p" is forbidden: violates PodSecurity "restricted:latest": runAsNonRoot')
+                return refusal('admission webhook "pods" denied the request: no pods')
             return None
 
         kubeconfig = self.file("config", self.stand_before(judge))
@@ -372,10 +372,19 @@ class Stranger(Conform):
         self.assertIn("denied the request: want label team; if a policy requires labels, set them with "
                       "--namespace-labels", error)
         ids = [BEHAVIOUR, "pods/defaults/of-containers", "apps/replicaset/replaces-a-deleted-pod"]
-        results, _ = self.outcomes(kubeconfig, ids, "--namespace-labels=team=a", "--allow-no-pods")
+        results, _ = self.outcomes(kubeconfig, ids, "--namespace-labels=team=a", "--allow-no-pods", code=4)
         self.assertEqual(["pass", "not-applicable", "not-applicable"], [results[each]["outcome"] for each in ids])
         for each in ids[1:]:
-            self.assertIn('violates PodSecurity "restricted:latest"', results[each]["message"])
+            self.assertIn('admission webhook "pods" denied the request', results[each]["message"])
+
+    def test_pod_security_that_refuses_a_restricted_pod_is_no_policy(self):
+        def judge(method, path, _headers, _body):
+            message = 'pods "p" is forbidden: violates PodSecurity "restricted:latest": runAsNonRoot'
+            return refusal(message) if creates("pods", method, path) else None
+
+        ids = [BEHAVIOUR, "pods/defaults/of-containers"]
+        results, _ = self.outcomes(self.file("config", self.stand_before(judge)), ids, code=4)
+        self.assertIn("a sound cluster does not refuse this", results[ids[1]]["message"])
 
     def test_the_policies_of_tests_are_not_taken_for_the_clusters(self):
         ids = ["api/policy/refuses-what-breaks-a-rule", "pods/standards/refuse-what-their-level-forbids"]

@@ -186,7 +186,7 @@ class Survey(unittest.TestCase):
 
 
 class Findings(Survey):
-    def test_an_aggregated_api_that_is_down_fails_the_run_before_it_creates_anything(self):
+    def test_an_aggregated_api_that_is_down_fails_the_run_before_it_creates_a_namespace(self):
         services = "/apis/apiregistration.k8s.io/v1/apiservices"
         self.create(services, {"metadata": {"name": "v1.down.example.com"}, "spec": {
             "group": "down.example.com", "version": "v1", "groupPriorityMinimum": 100, "versionPriority": 100,
@@ -200,7 +200,7 @@ class Findings(Survey):
                          {key: each["outcome"] for key, each in results.items()})
         self.assertIn("APIService v1.down.example.com (ServiceNotFound",
                       results["cluster/health/aggregated-api"]["message"])
-        self.assertEqual([], [path for path in written if not path.endswith("reviews")])
+        self.assertEqual([], [path for path in written if not path.endswith("reviews") and "/leases" not in path])
 
     def test_a_policy_for_pods_is_named_with_the_flag_that_satisfies_it(self):
         pod = {"metadata": {"name": "p"}, "spec": {"containers": [{"name": "c", "image": "i"}]}}
@@ -253,7 +253,7 @@ class Findings(Survey):
             return answer(json.loads(body)) if creates("pods", method, path) and "dryRun" in path else None
 
         refuses, validates = "pods/standards/follow-their-version", "pods/standards/have-known-levels-and-versions"
-        results, printed = self.check(self.behind(judge), "--id", f"{refuses},{validates}")
+        results, printed = self.check(self.behind(judge), "--id", f"{refuses},{validates}", code=4)
         self.assertEqual(["not-applicable", "pass"], [results[each]["outcome"] for each in (refuses, validates)])
         self.assertIn("to include them, use a user and a RuntimeClass that are not exempt", printed)
 
@@ -264,7 +264,7 @@ class Findings(Survey):
         out, error = self.conform("--kubeconfig", user, *selection, "--dry-run")
         self.assertRegex(out, r"comes-with-the-class: .* may not .*create priorityclasses.scheduling.k8s.io")
         self.assertIn("--print-rbac", error)
-        _, printed = self.check(user, *selection, "--allow-no-pods")
+        _, printed = self.check(user, *selection, "--allow-no-pods", code=4)  # scheduling has no other test
         self.assertLeftOutFirst(2, printed)
         self.assertIn("--print-rbac", printed)
         self.assertNotRegex(printed, "image push|--etcd|--pod-patch")
@@ -290,7 +290,7 @@ class Findings(Survey):
             return answer({**groups, "groups": [group for group in groups["groups"] if group["name"] != "batch"]})
 
         job = "batch/job/gives-each-pod-an-index"
-        results, printed = self.check(self.behind(judge), "--id", f"{PLAIN},{job}")
+        results, printed = self.check(self.behind(judge), "--id", f"{PLAIN},{job}", code=4)
         self.assertEqual("the API server does not serve batch/v1", results[job]["message"])
         self.assertIn("--runtime-config", printed)
 
