@@ -7,6 +7,7 @@
 #include "bindings/python/core/method.h"
 #include "bindings/python/core/pod_streams.h"
 #include "chaos/mutants.h"
+#include "fixtures/install/manifest_documents.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/mutant.h"
@@ -36,7 +37,7 @@ api::Value SetMutant(Session&, const std::string& name) {
 // Every document of a manifest; of a file, errors name its path.
 api::Value ParseYaml(Session&, const Bytes& bytes, const std::string& path) {
   const std::string plain = Must(api::PlainText(bytes.text, path.empty() ? "the manifest" : path));
-  const auto documents = api::ParseYamlDocuments(plain);
+  const auto documents = cli::ParseManifestDocuments(plain);
   if (!documents.ok() && !path.empty()) {
     Raise({Code::kInvalidArgument, path + ": " + documents.error().message()});
   }

@@ -60,6 +60,12 @@ class Audits(Repository):
         for document in ("- apiVersion: v1\n  kind: Service\n", "apiVersion:v1\nkind:Service\n"):
             self.refuses(self.audit(self.write("web.yaml", workload(), document), *QUICK), 2, "each document")
 
+    def test_objects_need_a_separator(self) -> None:
+        first, second = ("".join(f"{key}: {json.dumps(value)}\n" for key, value in each.items())
+                         for each in (workload(), service()))
+        self.refuses(self.audit(self.write("web.yaml", first + second), *QUICK), 2, "no --- separates them")
+        self.expect(self.audit(self.write("web.yaml", first + "---\n" + second), *QUICK))
+
     def test_a_link_to_nothing_is_an_error(self) -> None:
         self.write("web.yaml", workload())
         (self.root / "service.yaml").symlink_to("gone.yaml")

@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "fixtures/install/manifests.h"
+#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/json.h"
+#include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 #include "reference/client/gzip.h"
 
@@ -17,11 +19,15 @@ namespace {
 std::string InChart(std::string_view source) { return std::string(source.substr(source.find('/') + 1)); }
 
 Status AddDocument(std::string_view text, std::string_view source, const std::string& ns, Manifest& manifest) {
-  const auto objects = cli::ObjectsIn(text);
-  if (!objects.ok()) return {Code::kInvalidArgument, InChart(source) + ": " + objects.status().message()};
-  for (const Value& object : *objects) {
-    const Value& own = object["metadata"]["namespace"];
-    if (object.is_object()) manifest.entries.push_back({object, InChart(source), own.empty() ? ns : own.str()});
+  // A missing --- in a template is a finding of the chart, and not an error of the input.
+  const auto documents = api::ParseYamlDocuments(text);
+  if (!documents.ok()) return {Code::kInvalidArgument, InChart(source) + ": " + documents.status().message()};
+  for (const Value& document : *documents) {
+    for (const Value& object : cli::ObjectsOf(document)) {
+      cli::HideSecretsIn(object);
+      const Value& own = object["metadata"]["namespace"];
+      if (object.is_object()) manifest.entries.push_back({object, InChart(source), own.empty() ? ns : own.str()});
+    }
   }
   return Status::Ok();
 }
