@@ -64,7 +64,8 @@ Status YamlBuilder::OnScalar(const YamlScalar& scalar, std::string_view anchor) 
 
 Status YamlBuilder::OnAlias(const std::string& name) {
   const auto found = anchors_.find(name);
-  if (found == anchors_.end()) return Invalid("unknown anchor '" + name + "' referenced");
+  // The name is left out, because it may be a password that begins with an asterisk.
+  if (found == anchors_.end()) return Invalid("unknown anchor; a value that begins with * needs quotes");
   const auto& [node, key] = found->second;
   if (!node) return Invalid("an anchor contains itself");
   if (frames_.size() + node->depth > options_.max_depth) return TooDeep();

@@ -232,6 +232,10 @@ Status YamlEvents::SyntaxError() const {
     what += " " + std::string(parser_.context) + " that begins in line " +
             std::to_string(part_.lines_before + parser_.context_mark.line + 1);
   }
+  // libyaml puts the end of the text on a further line, which an editor does not show.
+  const size_t number = parser_.problem_mark.line;
+  if (line.empty() && number > 0 && std::cmp_greater_equal(number, std::ranges::count(part_.text, '\n')))
+    return part_.ErrorAt({.line = number - 1, .column = LineAt(part_.text, number - 1).size()}, what);
   return part_.ErrorAt(MarkOf(parser_.problem_mark), what);
 }
 

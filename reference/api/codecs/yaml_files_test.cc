@@ -36,7 +36,7 @@ TEST(YamlFiles, AreReadAsKubectlReadsThem) {
 TEST(YamlFiles, AreRefusedWhereKubectlRefusesThem) {
   const std::pair<std::string_view, std::string_view> cases[] = {
       {"a: 1\n---\nname: \"first\nb: 2\n",
-       "line 5, column 1: found unexpected end of stream while scanning a quoted scalar that begins in line 3"},
+       "line 4, column 5: found unexpected end of stream while scanning a quoted scalar that begins in line 3"},
       {"a:\n- x\n-b\n", "could not find expected ':'"},
       {"a: [x, , y]", "line 1, column 8: did not find expected node content"},
       {"a: [/ready?verbose]", "line 1, column 5: in brackets or braces, a value that contains '?' needs quotes"},

@@ -192,7 +192,7 @@ TEST(Yaml, FaultsNameLineAndColumn) {
   EXPECT_EQ(AsJson("a:\n  <<: [1]\n"), "line 2, column 7: map merge requires map or sequence of maps as the value");
   EXPECT_EQ(AsJson("a: !!binary '?'"), "line 1, column 4: !!binary value is not valid base64");
   EXPECT_EQ(AsJson("a: !!int x"), "line 1, column 4: cannot decode !!str as a !!int");
-  EXPECT_EQ(AsJson("a: *b"), "line 1, column 4: unknown anchor 'b' referenced");
+  EXPECT_EQ(AsJson("a: *b"), "line 1, column 4: unknown anchor; a value that begins with * needs quotes");
 }
 
 TEST(Yaml, AliasesOfAliasesAreStopped) {
