@@ -10,6 +10,7 @@ from _kubeproof.streams import exec_in_pod
 
 from .access import preparing
 from .commands import CommandFailed, Completed, describe_command
+from .diagnosis import hide_variables
 from .errors import ApiError, NotFound, TimedOut
 from .evidence import Tally
 from .objects import Object
@@ -100,9 +101,12 @@ class Containers(Waits):
         Backends: sim, process, remote
         """
         query = {"previous": "true" if previous else "", "tailLines": tail}
+        pods = self._pods_of(parse_reference(self, ref, namespace))
+        for pod in pods:
+            hide_variables(pod)
         texts = [str(self.request("GET", f"/api/v1/namespaces/{pod.namespace}/pods/{pod.name}/log",
                                   query={**query, "container": container or _default_container(pod)}))
-                 for pod in self._pods_of(parse_reference(self, ref, namespace))]
+                 for pod in pods]
         return "".join(text + "\n" if text and not text.endswith("\n") else text for text in texts[:-1]) + texts[-1]
 
     def exec(self, ref: Reference, *command: Word, container: str = "", stdin: Union[str, bytes] = "",

@@ -135,9 +135,17 @@ def _logs(cluster: Api, pods: list[Object]) -> Iterator[str]:
                 yield from (f"  {line}" for line in text.splitlines()[-_LOG_LINES:])
 
 
+def hide_variables(pod: Object) -> None:
+    """Makes reports redact the literal values of a pod's variables, which its log may repeat."""
+    containers = [*pod.at("spec.initContainers", []), *pod.at("spec.containers", [])]
+    if values := [each["value"] for container in containers for each in container.get("env", ()) if "value" in each]:
+        _kubeproof.hide_secrets([dict(pod), {"kind": "Secret", "stringData": values}], [])
+
+
 def log_tail(cluster: Api, pod: Object, container: str, *, previous: bool = False,
              lines: int = _LOG_LINES) -> Optional[str]:
     """Returns the end of a container's log, or None if it cannot be read."""
+    hide_variables(pod)
     query: dict[str, Any] = {"container": container, "tailLines": lines, "previous": "true" if previous else ""}
     try:
         path = f"/api/v1/namespaces/{pod.namespace}/pods/{pod.name}/log"

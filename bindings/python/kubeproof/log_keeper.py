@@ -12,7 +12,7 @@ from _kubeproof.streams import FollowedLog
 
 from .api import Api
 from .client_pod import CLIENT_LABEL
-from .diagnosis import container_statuses, list_briefly
+from .diagnosis import container_statuses, hide_variables, list_briefly
 from .errors import Error
 from .objects import Object
 
@@ -111,6 +111,8 @@ class LogKeeper:
             return
         place = "" if pod.namespace == self._cluster.namespace else f"{pod.namespace}."
         part = f".{status['name']}" if len(container_statuses(pod)) > 1 else ""
+        if key not in self._logs:
+            hide_variables(pod)
         log = self._logs.setdefault(key, _Log(pod.name, place + pod.name + part, len(self._logs)))
         path = f"/api/v1/namespaces/{pod.namespace}/pods/{pod.name}/log"
         query = {"container": status["name"], "timestamps": "true", "limitBytes": _MOST_BYTES}

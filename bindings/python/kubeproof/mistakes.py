@@ -38,7 +38,9 @@ def truth_of(answer: Any) -> Optional[bool]:
 
 def refuse_unrun(answer: Any, function: Callable[..., Any]) -> None:
     """`TypeError` for a generator or a coroutine: both are true in a condition, and the code of the function that gave
-    them has not run at all."""
+    them has not run at all. The same holds for a method that it gave without calling it."""
+    if inspect.isroutine(answer):
+        raise TypeError(f"{name_of(function)} gave the function {name_of(answer)}, which is always true: call it")
     if inspect.iscoroutine(answer):
         answer.close()  # Python would complain, too
     elif not (inspect.isgenerator(answer) or inspect.isasyncgen(answer) or inspect.isawaitable(answer)):

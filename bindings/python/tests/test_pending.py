@@ -182,3 +182,8 @@ def test_a_bad_result_is_false_in_a_condition():
     assert pod.condition("Up") and not pod.condition("Ready") and pod.condition("Ready") == "False"
     assert kp.Response(204, "", "") and not kp.Response(503, "unavailable", "text/plain")
     assert kp.commands.run_command(["true"]) and not kp.commands.run_command(["false"], check=False)
+
+
+def test_a_condition_that_gives_a_method_is_refused(cluster):
+    with pytest.raises(TypeError, match="which is always true: call it"):
+        cluster.wait_for("node", "node-1", lambda node: node.condition)
