@@ -64,11 +64,12 @@ class Conform(unittest.TestCase):
         for behaviour, outcome in shared.items():
             self.assertEqual(outcomes("--id", behaviour), {behaviour: outcome})
 
-    def test_a_run_that_cannot_start_leaves_the_last_report(self):
+    def test_a_run_that_cannot_start_leaves_no_earlier_pass(self):
         self.run_it("conform", "--backend", "sim", "--id", SAMPLE[0])
         run = self.run_it("conform", "--kubeconfig", "missing")
         self.assertEqual(run.returncode, 3, run.stdout + run.stderr)
-        self.assertEqual([r["outcome"] for r in self.results()["results"]], ["pass"])
+        self.assertEqual({r["outcome"] for r in self.results()["results"]}, {"skipped"})
+        self.assertIn("NO VERDICT", self.results()["verdict"]["line"])
 
     def test_a_stopped_process_is_an_effect_of_a_fault_on_the_process_backend(self):
         run = self.run_it("conform", "--backend=process", "--faults", "--id=apps/replicaset/adopts-matching-orphan")

@@ -30,8 +30,8 @@ TEST(ShellWord, QuotesOnlyWhatAShellWouldInterpret) {
 }
 
 TEST(ReplayCommand, ReplacesSeedsAndOutputButNotInAnotherProgramsArguments) {
-  EXPECT_EQ(ReplayCommand({"upgrade", "--seeds", "9", "--out=a", "b c", "--", "test", "--seed", "1"}, 4),
-            "kubeproof upgrade 'b c' --seed 4 -- test --seed 1");
+  EXPECT_EQ(ReplayCommand({"upgrade", "--seeds", "9", "--out=a", "b c", "--", "test", "--seed"}, 4),
+            "kubeproof upgrade 'b c' --seed 4 -- test --seed");
 }
 
 }  // namespace

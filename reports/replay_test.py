@@ -152,8 +152,8 @@ class Messages(InDirectory):
         self.assertIn("FAIL: a pod is available: availableReplicas is 0 (Kubernetes then omits the field",
                       self.kubeproof(1, "chaos", "run", write(self.directory / "a.json", document)))
         document["spec"]["steadyState"][0]["expect"] = "self.status.availableReplica >= 1"
-        self.assertIn("no such key: availableReplica\n",
-                      self.kubeproof(4, "chaos", "run", write(self.directory / "a.json", document)))
+        self.assertIn('unknown field "availableReplica"; did you mean "availableReplicas"?',
+                      self.kubeproof(2, "chaos", "run", write(self.directory / "a.json", document)))
 
     def test_the_plan_refuses_a_misspelt_field_of_an_object(self):
         document = json.loads(json.dumps(experiment()).replace("readinessProbe", "readynessProbe"))

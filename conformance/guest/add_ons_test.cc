@@ -49,8 +49,14 @@ TEST(AddOns, AProbeThatCannotRunDoesNotShowThatPoliciesAreEnforced) {
   fixtures::SimCluster cluster({.seed = 1, .nodes = 1});
   ASSERT_TRUE(cluster.AwaitReady(30s));
   Context test(cluster, "add-ons", 1);
-  const auto lack = LackOfAddOn(test, "network-policies", api::Obj({{"pool", "none"}}));
-  EXPECT_TRUE(lack.value_or("").starts_with("a probe could not tell")) << lack.value_or("");
+  TestEnd end{};
+  try {
+    (void)LackOfAddOn(test, "network-policies", api::Obj({{"pool", "none"}}));
+  } catch (const TestEnd& thrown) {
+    end = thrown;
+  }
+  EXPECT_TRUE(end.message.starts_with("a probe could not tell")) << end.message;
+  EXPECT_EQ(end.lacking, "no-network-policies");
 }
 
 TEST(AddOns, APolicyAgentCountsAlthoughNoneOfItsPodsIsReady) {

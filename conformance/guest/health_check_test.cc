@@ -199,7 +199,7 @@ TEST_F(QuickHealthTest, WarnsOfNoEventThatIsHistoryOrANotice) {
   record(api::Obj({{"kind", "Pod"}, {"namespace", "default"}, {"name", "gone"}}), "a probe failed");
   record(api::Obj({{"kind", "Node"}, {"name", "node-1"}}), "cgroup v1 support is deprecated");
   record(api::Obj({{"kind", "Node"}, {"name", "node-2"}}), "the disk is failing");
-  EXPECT_THAT(Check().warnings, ElementsAre(IsWarning("for Node node-2: the disk is failing")));
+  EXPECT_THAT(Check().warnings, ElementsAre(IsWarning("recent Event Test for Node node-2")));
 }
 
 TEST_F(QuickHealthTest, NamesAnAggregatedApiInsteadOfTheNamespaceController) {

@@ -208,7 +208,8 @@ class Rules(OnOneCluster):
             self.write("closed", self.api.text.replace(self.api.server, f"https://127.0.0.1:{closed.getsockname()[1]}"))
             away = self.runners._replace(kubeconfig=Path("closed"))
             for ended in away.pytest(), away.conform("--tests=.", "--area=python"):
-                self.assertEqual((ended.code, ended.record), (3, {}), ended.output)
+                self.assertEqual(ended.code, 3, ended.output)
+                self.assertIn("NO VERDICT", ended.record["verdict"]["line"])
 
 
 if __name__ == "__main__":

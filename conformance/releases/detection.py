@@ -28,7 +28,8 @@ from setups import PLAIN, Setup
 
 MUTANTS = Path(__file__).parents[2] / "chaos/mutants"
 # Together, they have every policy of the matrix. The last one has two policies that change one field of every pod.
-SETUPS = {"strict": Setup(sidecar="ordinary", added="objects", restricted=True, limits=True, labels=True, priority=True),
+SETUPS = {"strict": Setup(sidecar="ordinary", added="objects", restricted=True, limits=True, labels=True,
+                          priority=True),
           "pooled": Setup(sidecar="native", added="quotas", pool=True),
           "defaulted": PLAIN}
 DEFAULTS = {

@@ -260,7 +260,7 @@ class Trial {
   void WriteHoldStatus(const api::Value& status) const {
     if (options_.hold_status.empty()) return;
     std::ofstream file(options_.hold_status, std::ios::app);
-    if (!(file << api::ToJson(status) << std::endl))
+    if (!(file << api::ToJson(status) << '\n' << std::flush))
       Complain("chaos", "warning: cannot write " + options_.hold_status, kEnvironment);
   }
 

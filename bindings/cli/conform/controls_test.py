@@ -66,12 +66,14 @@ class Controls(unittest.TestCase):
         self.start()
         self.request_in_every_pod("memory")
         results, _ = self.conform([behaviour, "pods/defaults/of-the-pod"], code=0)
-        self.assertEqual(("not-applicable", "reproduced"), (results[behaviour]["outcome"], results[behaviour]["reason"]))
+        self.assertEqual(["not-applicable", "reproduced"], [results[behaviour][key] for key in ("outcome", "reason")])
 
     def test_a_setting_that_looks_like_a_bug_must_be_declared(self):
         for mutant, behaviour, setting in (
-                ("standards-refuse-no-pods", "pods/standards/refuse-what-their-level-forbids", "pod-security-exemption"),
-                ("endpoint-slices-hold-a-thousand", "services/slices/hold-a-hundred-endpoints", "max-endpoints-per-slice")):
+                ("standards-refuse-no-pods", "pods/standards/refuse-what-their-level-forbids",
+                 "pod-security-exemption"),
+                ("endpoint-slices-hold-a-thousand", "services/slices/hold-a-hundred-endpoints",
+                 "max-endpoints-per-slice")):
             with self.subTest(mutant):
                 self.start(mutant)
                 ids = [behaviour, PLAIN, "pods/defaults/of-the-pod"]
@@ -87,7 +89,8 @@ class Controls(unittest.TestCase):
             "validations": [{"expression": "object.metadata.lables.size() >= 0"}]}})
         self.api.call(ADMISSION + "validatingadmissionpolicybindings",
                       {**head, "spec": {"policyName": "typo", "validationActions": ["Deny"]}})
-        ids = ["apps/deployment/defaults", "apps/statefulset/identifies-its-pods-by-name", "apps/replicaset/replaces-a-deleted-pod", PLAIN]
+        ids = ["apps/deployment/defaults", "apps/statefulset/identifies-its-pods-by-name",
+               "apps/replicaset/replaces-a-deleted-pod", PLAIN]
         _, printed = self.conform(ids, code=4)
         self.assertIn("in the area apps, the cluster's configuration has set 2 of 3 behaviours aside", printed)
 

@@ -88,7 +88,9 @@ class Reporter:
             self._folder = self._report.write(wanted, claim, aborted=aborted) if has_report else ""
         except Error as error:
             self._trouble = str(error)
-            session.exitstatus = session.exitstatus or _UNSUITABLE_ENVIRONMENT
+            if session.exitstatus == pytest.ExitCode.OK:
+                decision = self._decision.as_unsuitable_environment()
+                session.exitstatus = decision.exit_code
 
     def pytest_terminal_summary(self, terminalreporter: Any) -> None:
         """Explains the tests without a verdict, and names the report."""

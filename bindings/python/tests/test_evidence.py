@@ -122,7 +122,7 @@ def test_the_changes_of_a_users_nemesis_are_recorded(cluster):
 def test_a_nemesis_that_injects_nothing_gets_no_verdict(cluster):
     def kill_the_primary(cluster, random):
         cluster.sleep(1)
-        for pod in cluster.list("pods", labels="role=primray"):
+        for pod in cluster.list("pods"):  # there are none
             cluster.faults.kill(pod)
 
     run = cluster.run(workload=kp.workloads.register(), seconds=3, nemesis=kill_the_primary)

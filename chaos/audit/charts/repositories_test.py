@@ -89,7 +89,8 @@ class Files(Repository):
             self.write(path, content)
         audited = self.expect(self.audit(".", "--only=drain", "--exclude=broken"), BLOCKED)
         self.assertEqual(self.outcomes(audited), {".": "pass", "nested": "fail"})
-        self.assertEqual(set(self.listed(audited, "skipped")), {*others} - {"broken/web.yaml"} | {"broken"})
+        self.assertEqual(set(self.listed(audited, "skipped")),
+                         {*others} - {"broken/web.yaml"} | {"broken", audited.directory.name})
 
     def test_a_manifest_that_cannot_be_read_ends_nothing_and_does_not_pass(self):
         self.write("a/web.yaml", workload())

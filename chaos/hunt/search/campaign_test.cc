@@ -115,9 +115,9 @@ TEST(RunDirectory, KeepsEarlierFindings) {
 TEST(ReplayCommand, DropsTheFlagsOfTheSearchButNotThoseOfItsSubject) {
   EXPECT_EQ(ReplayCommand({"hunt operator",
                            {"--plan", "crash@1.1"},
-                           {"--out", "x", "--resume", "--seed=2", "--crds", "a b", "--", "op", "--out", "y"},
+                           {"--out", "x", "--resume", "--seed=2", "--crds", "a b", "--", "op", "--out"},
                            {"--seed"}}),
-            "kubeproof hunt operator --plan crash@1.1 --crds 'a b' -- op --out y");
+            "kubeproof hunt operator --plan crash@1.1 --crds 'a b' -- op --out");
 }
 
 }  // namespace

@@ -107,7 +107,7 @@ class ServiceTrial {
     if (input["has-selector"].AsBool()) manifest = manifest.With("selector", Obj({{"trial", t_.prefix()}}));
     for (const Value& change : input["changes"].items()) Apply(Resolved(change), manifest);
     if (!stored_.is_null()) JudgeAllocations();
-    if (contradiction_) throw *contradiction_;
+    if (contradiction_) throw *std::move(contradiction_);
   }
 
  private:
