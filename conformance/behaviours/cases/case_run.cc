@@ -65,6 +65,12 @@ std::string WrongOutcome(const Value& step, const Context::ApiResult& result) {
   return "expected a cause with the field " + step["invalid"].str() + ", got " + got;
 }
 
+// An injected container keeps a pod running after the case's own containers have ended.
+Value WithOwnPhase(const Value& object) {
+  if (InjectedSidecars().ordinary.empty() || object["kind"] != Value("Pod")) return object;
+  return object.With({"status", "phase"}, OwnPhase(object));
+}
+
 class CaseRun {
  public:
   CaseRun(Context& t, const Value& test) : t_(t), test_(test), own_(t.UniqueName("c")), actions_(t, variables_, own_) {}
@@ -198,7 +204,7 @@ class CaseRun {
   std::string Try(const Value& step, const Value& has) {
     const Context::ApiResult result = Act(step);
     if (std::string wrong = WrongOutcome(step, result); !wrong.empty()) return wrong;
-    const Value self = result.ok() ? *result : result.error().ToValue();
+    const Value self = result.ok() ? WithOwnPhase(*result) : result.error().ToValue();
     variables_.Set("self", self);
     if (step.Has("save") && !step.Has("watch") && !step.Has("background")) variables_.Set(step["save"].str(), self);
     const Result<Value> parts = variables_.Filled(has);
