@@ -106,6 +106,10 @@ std::string ExaminedTest::DoubtAbout(const Control& control) const {
   if (has_pods && !surroundings_.other_pod_changes.empty()) {
     return "admission changes " + Join(surroundings_.other_pod_changes, ", ") + ", which no control can imitate";
   }
+  // In the simulator, policies do not drop the packets of the API server, so a control that passes shows too little.
+  if (has_pods && surroundings_.Has(client::kNetworkPolicies) && ending_->end.reason == Reason::kTimeout) {
+    return "a NetworkPolicy that every new namespace gets may have dropped the test's packets";
+  }
   for (const client::Resource& resource : mutated_) {
     const std::string field = FieldStoredDifferently(resource, creations, control.creations);
     if (!field.empty()) return "a mutating webhook or policy may have changed " + field + " of " + resource.plural;
