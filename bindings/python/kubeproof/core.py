@@ -22,6 +22,7 @@ T = TypeVar("T")
 
 # Longer than any client waits for an answer.
 _ANSWER_BUDGET = 60.0
+CAPABILITIES = ("alone", "apiserver", "fast-time", "faults", "identities", "simulated-runtime", "store")
 
 
 class OutOfTime(BaseException):
@@ -139,8 +140,13 @@ class Core:
     def has(self, capability: str) -> bool:
         """Returns whether the cluster has a capability, such as "apiserver", "store", "faults" or "fast-time".
 
+        Raises:
+            ValueError: no backend has a capability with this name. The message lists the names.
+
         Backends: sim, process, remote
         """
+        if capability not in CAPABILITIES:
+            raise ValueError(f"capability: expected one of {', '.join(CAPABILITIES)}, got {capability!r}")
         return self._held.has(capability)
 
     @property
