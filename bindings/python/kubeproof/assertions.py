@@ -82,6 +82,16 @@ def assertion_around(frame: FrameType) -> Optional[ast.Assert]:
                  for node in _statements_around(caller, caller.f_lineno) if isinstance(node, ast.Assert)), None)
 
 
+def only_shows_value(frame: FrameType) -> bool:
+    """Returns whether a frame is printing or logging a value, or computing one that it drops."""
+    match list(_statements_around(frame, frame.f_lineno))[-1:]:
+        case [ast.Expr(value=ast.Call(func=function))]:
+            return ast.unparse(function).rpartition(".")[2] in ("print", "pprint", "debug", "info", "warning")
+        case [ast.Expr(value=ast.Attribute() | ast.Compare())]:
+            return True
+    return False
+
+
 def expects_any_error(*classes: str) -> bool:
     """Returns whether the caller is inside of a `with pytest.raises(...)` that never looks at the exception.
 

@@ -11,14 +11,28 @@ from typing import Any, Iterator, Mapping, Optional
 
 import _kubeproof
 
+from .assertions import place_of_caller
 from .errors import Error
 from .fault_fields import experiment_source, traffic_entry
+from .unasserted import Results
 
 
-class PodTraffic:
+class TrafficResults:
+    """The base class of the results of traffic. Failures fail a test that never reads a figure about them."""
+
+    def __init__(self) -> None:
+        self._use = Results("traffic", "assert a limit for `failures` or the outage after its `with` block")
+        self._place = place_of_caller()
+
+    def _end(self, failures: int) -> None:
+        self._use.add(failures == 0, repr(self), (), self._place)
+
+
+class PodTraffic(TrafficResults):
     """The results of `Cluster.pod_traffic`. They can be read after its `with` block.
 
-    They are true in a condition only if there were requests, and none of them failed.
+    They are true in a condition only if there were requests, and none of them failed. In pytest, failures fail the test
+    unless it uses their truth, `failures`, `success_rate` or `outage` for more than printing.
 
     Attributes:
         request: the request that was sent, such as "GET /cart over TLS".
@@ -27,6 +41,7 @@ class PodTraffic:
     """
 
     def __init__(self, request: str):
+        super().__init__()
         self.request = request
         self._results: Optional[dict[str, Any]] = None
 
@@ -38,16 +53,19 @@ class PodTraffic:
     @property
     def failures(self) -> int:
         """The number of those that failed."""
+        self._use.note_read(self._figure("failed") == 0)
         return int(self._figure("failed"))
 
     @property
     def success_rate(self) -> float:
         """The share of those that succeeded, from 0 to 1."""
+        self._use.note_read(self._figure("failed") == 0)
         return 1 - self.failures / self.requests
 
     @property
     def outage(self) -> float:
         """The sum of the periods in which failures were at most a second apart, in seconds."""
+        self._use.note_read(self._figure("failed") == 0)
         return float(self._figure("outageMs")) / 1000
 
     @property
@@ -69,6 +87,7 @@ class PodTraffic:
         return self._results[name]
 
     def __bool__(self) -> bool:
+        self._use.note_read(self._figure("failed") == 0)
         return self.requests > 0 and self.failures == 0
 
     def __repr__(self) -> str:
@@ -106,3 +125,4 @@ def hold_traffic(service: str, namespace: str, fields: Mapping[str, Any], flags:
     if results["doubts"]:
         raise Error("the traffic is no evidence: " + "; ".join(results["doubts"]))
     seen._results = results["traffic"]
+    seen._end(seen.failures)

@@ -18,7 +18,7 @@ from .errors import ApiError, Error, Unreachable
 from .evidence import Tally
 from .images import image
 from .node_images import load_into_nodes
-from .pod_traffic import PodTraffic, hold_traffic
+from .pod_traffic import PodTraffic, TrafficResults, hold_traffic
 from .references import Reference, Target, container_port, parse_address, service_port
 
 _MOST_RATE = 1000
@@ -52,15 +52,18 @@ class Response(NamedTuple):
         return self.status < 400
 
 
-class Traffic:
+class Traffic(TrafficResults):
     """The results of `Cluster.traffic`. They grow during its `with` block, and are complete after it.
 
-    They are true in a condition only if there were requests, and none of them failed.
+    They are true in a condition only if there were requests, and none of them failed. In pytest, failures fail the test
+    unless it uses their truth, `failures`, `longest_outage` or `errors` for more than printing,
+    after the first failure.
 
     Backends: sim, process, remote
     """
 
     def __init__(self, running: streams.Traffic):
+        super().__init__()
         self._running: Optional[streams.Traffic] = running
         self._final: dict[str, Any] = {}
 
@@ -72,23 +75,27 @@ class Traffic:
     @property
     def failures(self) -> int:
         """The number of requests that got no response in time, or a status of 400 or more."""
+        self._use.note_read(self._counts()["failures"] == 0)
         return int(self._counts()["failures"])
 
     @property
     def longest_outage(self) -> float:
         """The longest time in which every request failed, in seconds. It is infinite if all requests failed."""
+        self._use.note_read(self._counts()["failures"] == 0)
         counts = self._counts()
         return math.inf if 0 < counts["requests"] == counts["failures"] else float(counts["longestOutage"])
 
     @property
     def errors(self) -> dict[str, int]:
         """The number of failures for each error message."""
+        self._use.note_read(self._counts()["failures"] == 0)
         return dict(self._counts()["errors"])
 
     def _counts(self) -> dict[str, Any]:
         return self._running.counts() if self._running else self._final
 
     def __bool__(self) -> bool:
+        self._use.note_read(self._counts()["failures"] == 0)
         return self.requests > 0 and self.failures == 0
 
     def __repr__(self) -> str:
@@ -178,6 +185,7 @@ class Requests(Containers):
         if seen.requests == 0:
             raise Error(f"no request was sent to {target}, because the block took less than {1 / rate:g} s of the "
                         "cluster's time. Wait inside it, with cluster.rollout() or cluster.sleep()")
+        seen._end(seen.failures)
 
     @must_be_entered
     def pod_traffic(self, service: str, *, namespace: Optional[str] = None,

@@ -8,7 +8,7 @@ import threading
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
-from .assertions import assertion_around, is_own_frame, place_of_caller
+from .assertions import assertion_around, is_own_frame, only_shows_value, place_of_caller
 from .errors import UndecidedRun
 from .finding import Finding, Violation
 from .pending import defer
@@ -46,6 +46,12 @@ class Results:
             return
         # `assert not verdict` expects a violation, and holds without a verdict too.
         if valid is not None or (attribute and not _is_negated(statement, attribute)):
+            self.asserted.add(valid)
+
+    def note_read(self, valid: bool) -> None:
+        """Is like `note_use`, for a figure that a test may store or pass on before it compares it with its limit."""
+        caller = sys._getframe(2)
+        if valid not in self.asserted and not is_own_frame(caller) and not only_shows_value(caller):
             self.asserted.add(valid)
 
     def raise_unasserted(self) -> None:

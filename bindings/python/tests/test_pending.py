@@ -9,7 +9,7 @@ import pytest
 import kubeproof as kp
 
 PREAMBLE = '''
-import copy, pickle
+import copy, json, pickle
 import pytest
 import kubeproof as kp
 
@@ -32,6 +32,38 @@ def denied(call, *arguments):
 def start_pod(cluster):
     cluster.apply(POD)
     return cluster.wait_for("pod/web")
+
+def serve(cluster):
+    cluster.apply(POD.replace("testpod", "testpod, args: [http, --port=8080]"))
+    cluster.wait_for("pod/web")
+    cluster.sleep(1)
+    return cluster.traffic("pod/web:8080")
+
+def interrupted(cluster):
+    with serve(cluster) as seen:
+        cluster.sleep(1)
+        assert seen.failures == 0
+        cluster.delete("pod/web", grace=0)
+        cluster.sleep(1)
+    return seen
+
+def from_pod(request, failed):
+    """A script stands in for the command that starts the pod, which the simulator cannot run."""
+    script = request.getfixturevalue("tmp_path") / "runner"
+    figures = {"requests": 10, "failed": failed, "outageMs": 100, "p99Ms": 1, "error": "refused"}
+    lines = json.dumps({"request": "GET /"}), json.dumps({"doubts": [], "traffic": figures})
+    script.write_text("#!/bin/sh\\necho '%s'; read end; echo '%s'" % lines)
+    script.chmod(0o755)
+    request.getfixturevalue("monkeypatch").setattr("_kubeproof.find_program", lambda: str(script))
+    with kp.pod_traffic.hold_traffic("service/web:80", "default", {}, []) as seen:
+        return seen
+
+@pytest.fixture
+def live(cluster):
+    with serve(cluster) as seen:
+        cluster.delete("pod/web", grace=0)
+        cluster.sleep(1)
+        yield seen
 
 class Forgetful(kp.workloads.Set):
     def client(self, cluster, number): return cluster
@@ -147,6 +179,20 @@ CASES = [
     ('cluster.run(Unchecked(), seconds=1)', NONE, "its workload has no checker"),
     ('kp.check(STALE, model="register")', FAIL, "did not assert"),
     ('assert kp.check(STALE, lambda history: not kp.check(history, model="register"))', PASS, ""),
+    ('interrupted(cluster)', FAIL, "did not assert the result of the traffic at test_it.py:"),
+    ('assert interrupted(cluster).requests > 0', FAIL, "did not assert"),
+    ('print(interrupted(cluster).failures)', FAIL, "did not assert"),
+    ('interrupted(cluster).failures == 0', FAIL, "did not assert"),
+    ('assert interrupted(cluster).longest_outage < 5', PASS, ""),
+    ('assert not interrupted(cluster)', PASS, ""),
+    ('outage = interrupted(cluster).longest_outage; assert outage < 5', PASS, ""),
+    ('if interrupted(cluster).failures > 100: pytest.fail("too many")', PASS, ""),
+    ('request.getfixturevalue("live")', FAIL, "did not assert"),
+    ('assert request.getfixturevalue("live").errors', PASS, ""),
+    ('with serve(cluster): cluster.sleep(1)', PASS, ""),
+    ('assert from_pod(request, 3).p99 < 1', FAIL, "3 of 10 failed"),
+    ('assert from_pod(request, 3).success_rate > 0.5', PASS, ""),
+    ('assert from_pod(request, 0).p99 < 1', PASS, ""),
     ('start_pod(cluster); outage()', NONE, "its experiment did not run"),
     ('start_pod(cluster); outage().run(cluster)', FAIL, "did not assert"),
     ('start_pod(cluster); assert outage().run(cluster).outcome == "fail"', PASS, ""),
