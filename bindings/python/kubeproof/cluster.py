@@ -96,10 +96,11 @@ class Cluster(Injecting):
         A denial, by `Forbidden` or by `can`, counts if the same request succeeds at another time of the test. Otherwise
         the test has no verdict, unless all of this holds:
 
-        - The namespace, the ServiceAccount and the named object exist.
+        - The namespace, the user's ServiceAccount or Node, and the named object exist.
         - Each of the groups, or without groups the user, has a permission: a binding grants one that an access review
           confirms, or a request of the test has shown one. For a user without permissions of its own, pass
-          `groups=["system:authenticated"]`.
+          `groups=["system:authenticated"]`. Beside groups, a user with the prefix `system:` needs a permission
+          too, unless it is a ServiceAccount, a Node or a bootstrap token.
         - The call names its namespace, or no binding allows the request in another one.
 
         A remote cluster impersonates the user. If the server refuses or ignores that, a refused call raises

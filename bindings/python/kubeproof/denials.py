@@ -19,6 +19,7 @@ from .sightings import Address, Sightings, namespace_address, parse_path
 _RBAC = "/apis/rbac.authorization.k8s.io/v1"
 _STRANGER = "kubeproof-stranger"  # a user to whom nobody has granted anything
 _ACCOUNT = re.compile(r"system:serviceaccount:([^:]*):?(.*)")
+_NODE = re.compile(r"system:node:(.*)")
 _VERBS = {"POST": "create", "PUT": "update", "PATCH": "patch", "DELETE": "delete", "GET": "get"}
 
 type _Subject = tuple[str, str]  # the kind and the name, as in a binding
@@ -126,6 +127,8 @@ class Denials:
         needed = []
         if account := _ACCOUNT.fullmatch(identity.user):
             needed.append(Address("", "serviceaccounts", account[1], account[2]))
+        if node := _NODE.fullmatch(identity.user):
+            needed.append(Address("", "nodes", "", node[1]))
         is_new = question.verb == "create" and not question.subresource
         if question.namespace and not (is_new and question.resource == "namespaces"):
             needed.append(namespace_address(question.namespace))
@@ -197,11 +200,15 @@ class Denials:
 
 
 def _named_subjects(identity: Identity) -> list[_Subject]:
-    """Returns the names that only a binding can confirm. Beside groups, the name of a user is arbitrary."""
+    """Returns the names that only a binding can confirm.
+
+    Beside groups, the name of a user is arbitrary, unless it has the prefix that Kubernetes reserves.
+    """
     implied = groups_of(identity.user, ())
     groups = [("Group", group) for group in identity.groups if group not in implied]
     is_confirmed = identity.user in ("", "system:anonymous") or _ACCOUNT.fullmatch(identity.user)
-    return groups if groups or is_confirmed else [("User", identity.user)]
+    is_reserved = re.match(r"system:(?!node:|bootstrap:)", identity.user)
+    return groups if is_confirmed or (groups and not is_reserved) else [*groups, ("User", identity.user)]
 
 
 def _subjects_in(binding: Object) -> set[_Subject]:

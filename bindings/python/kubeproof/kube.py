@@ -130,7 +130,8 @@ class Kube:
 
     # ---- objects ----
 
-    def get(self, kind: str, name: Optional[str] = None, namespace: Optional[str] = None, subresource: str = "") -> Object:
+    def get(self, kind: str, name: Optional[str] = None, namespace: Optional[str] = None,
+            subresource: str = "") -> Object:
         """Reads an object. Here and in all other calls, "deployment/web" is the same as "deployment", "web".
 
         >>> cluster.get("deployment/web").at("status.readyReplicas")
@@ -173,7 +174,7 @@ class Kube:
     def _require_labels(self, selector: str) -> None:
         def check() -> None:
             if unknown := self._sightings.unknown_labels(selector):
-                raise NoVerdict(f"the empty list at {place} shows nothing: no object or pod template that the test has "
+                raise NoVerdict(f"the selector at {place} shows nothing: no object or pod template that the test has "
                                 f"seen has the label {unknown[0]}")
 
         if self._sightings.unknown_labels(selector):
@@ -258,8 +259,8 @@ class Kube:
         return self._each(manifest, lambda resource, place, item: self.request(
             "PUT", resource.path(place, item.name), item, query=_validation(strict)))
 
-    def patch(self, kind: str, name: Any = None, patch: Any = None, namespace: Optional[str] = None, *, how: str = "merge",
-              subresource: str = "", strict: bool = True) -> Object:
+    def patch(self, kind: str, name: Any = None, patch: Any = None, namespace: Optional[str] = None, *,
+              how: str = "merge", subresource: str = "", strict: bool = True) -> Object:
         """Changes fields of an object. `how` is "merge", "strategic" or "json" (a list of operations).
 
         Unknown fields are refused, unless `strict=False`.
@@ -279,8 +280,8 @@ class Kube:
         with _explaining_strictness():
             return self._note(self.request("PATCH", path, patch, query=_validation(strict), content_type=_PATCHES[how]))
 
-    def delete(self, kind: str, name: Optional[str] = None, namespace: Optional[str] = None, *, grace: Optional[float] = None,
-               propagation: str = "") -> None:
+    def delete(self, kind: str, name: Optional[str] = None, namespace: Optional[str] = None, *,
+               grace: Optional[float] = None, propagation: str = "") -> None:
         """Deletes an object. It may take a while to disappear; `wait_gone` waits for that.
 
         Args:
@@ -326,6 +327,7 @@ class Kube:
                                   selector_text(fields), since)
         if not is_own_frame(sys._getframe(1)):
             self._owner._require_namespace(place)
+            self._owner._require_labels(selector_text(labels))
         path = resource.path(place)
 
         def object_of(changed: Any) -> Object:
@@ -418,8 +420,9 @@ class Kube:
             for container in containers:
                 container["imagePullPolicy"] = "Never"
             if containers and self._forces_pulls(item.namespace or self.namespace, spec):
-                raise ForcedPull(f"admission makes the nodes pull {containers[0]['image']} from a public registry, where "
-                                 "it is not ours; push it to your own with `kubeproof image push`, and use that name")
+                raise ForcedPull(f"admission makes the nodes pull {containers[0]['image']} from a public registry, "
+                                 "where it is not ours; push it to your own with `kubeproof image push`, and use that "
+                                 "name")
         return item
 
     def _forces_pulls(self, namespace: str, spec: dict[str, Any]) -> bool:

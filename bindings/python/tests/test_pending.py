@@ -106,6 +106,16 @@ CASES = [
     ('denied(bind(cluster, "veiw").list, "secrets", "payments")', NONE, "grant nothing"),
     ('denied(cluster.as_user("system:serviceaccount:default:defualt").list, "secrets")',
      NONE, "serviceaccounts/defualt"),
+    ('''bind(cluster, "view")
+        denied(cluster.as_user("system:serviceacount:default:default", groups=["developers"]).list, "secrets")''',
+     NONE, "no binding names the user system:serviceacount"),
+    ('bind(cluster, "view"); denied(cluster.as_user("system:node:nod-1", groups=["developers"]).list, "secrets")',
+     NONE, "nodes/nod-1 does not exist"),
+    ('bind(cluster, "view"); denied(cluster.as_user("system:node:node-1", groups=["developers"]).list, "secrets")',
+     PASS, ""),
+    ('''bind(cluster, "view")
+        denied(cluster.as_user("system:serviceaccount:default:default", groups=["developers"]).list, "secrets")''',
+     PASS, ""),
     ('bind(cluster, "view").can("list", "secrets")', FAIL, "the result of can(...) is dropped"),
     ('denied(bind(cluster, "view").list, "secrets", "payments")', PASS, ""),
     ('denied(bind(cluster, "view").list, "secrets")', PASS, ""),
@@ -130,6 +140,11 @@ CASES = [
     ('''cluster.apply(POD.replace("name: web", "name: web, labels: {app: web}"))
         cluster.delete("pod/web", grace=0)
         assert not cluster.list("pods", labels="app=web,tier!=db")''', PASS, ""),
+    ('start_pod(cluster); assert "ADDED" not in dict(cluster.watch("pods", labels="app=wbe"))',
+     NONE, "has the label app=wbe"),
+    ('''watch = cluster.watch("pods", labels="app=web")
+        cluster.apply(POD.replace("name: web", "name: web, labels: {app: web}"))
+        assert watch.next()''', PASS, ""),
     ('cluster.always(lambda: False, during=0)', FAIL, "during"),
     ('start_pod(cluster); cluster.always(lambda: all(pod.node for pod in cluster.list("pods", labels="app=wbe")))',
      NONE, "there have been no pods in default app=wbe"),
