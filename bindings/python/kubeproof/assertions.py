@@ -86,32 +86,33 @@ def only_shows_value(frame: FrameType) -> bool:
     """Returns whether a frame is printing or logging a value, or computing one that it drops."""
     match list(_statements_around(frame, frame.f_lineno))[-1:]:
         case [ast.Expr(value=ast.Call(func=function))]:
-            return ast.unparse(function).rpartition(".")[2] in ("print", "pprint", "debug", "info", "warning")
+            return _last_name(function) in ("print", "pprint", "debug", "info", "warning")
         case [ast.Expr(value=ast.Attribute() | ast.Compare())]:
             return True
     return False
 
 
-def expects_any_error(*classes: str) -> bool:
-    """Returns whether the caller is inside of a `with pytest.raises(...)` that never looks at the exception.
-
-    With `classes`, it must also expect a class with one of these names.
-    """
-    frame: Optional[FrameType] = sys._getframe(1)
-    while frame is not None:
-        statements = _statements_around(frame, frame.f_lineno) if "raises" in frame.f_code.co_names else ()
-        if any(_is_bare_raises(item, classes) for node in statements if isinstance(node, ast.With)
-               for item in node.items):
-            return True
-        frame = frame.f_back
-    return False
+def expects_any_error() -> bool:
+    """Returns whether the caller is inside of a `with pytest.raises(...)` that never looks at the exception."""
+    return any(blindly_expected(frame, line) for frame, line in traceback.walk_stack(sys._getframe(1)))
 
 
-def _is_bare_raises(item: ast.withitem, classes: Sequence[str]) -> bool:
-    call = item.context_expr
-    return (isinstance(call, ast.Call) and ast.unparse(call.func).rpartition(".")[2] == "raises" and not call.keywords
-            and item.optional_vars is None
-            and (not classes or any(ast.unparse(each).rpartition(".")[2] in classes for each in call.args)))
+def blindly_expected(frame: FrameType, line: int) -> set[str]:
+    """Returns the class names of each `with pytest.raises(...)` around a line that never looks at its error."""
+    statements = list(_statements_around(frame, line)) if "raises" in frame.f_code.co_names else []
+    read = {node.id for outermost in statements[:1] for node in ast.walk(outermost)
+            if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load)}
+    classes: list[ast.expr] = []
+    for item in (item for node in statements if isinstance(node, ast.With) for item in node.items):
+        match item:
+            case ast.withitem(ast.Call(function, [expected], []), None | ast.Name() as result) if (
+                    _last_name(function) == "raises" and not (result and result.id in read)):
+                classes += expected.elts if isinstance(expected, ast.Tuple) else [expected]
+    return set(map(_last_name, classes))
+
+
+def _last_name(expression: ast.expr) -> str:
+    return ast.unparse(expression).rpartition(".")[2]
 
 
 def _statements_around(frame: FrameType, line: int) -> Iterator[ast.stmt]:

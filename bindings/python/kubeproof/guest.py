@@ -79,6 +79,7 @@ class Guest:
             raise NoVerdict(f"a policy of the cluster rejects the test's namespace{advice}: {policy}" if policy else
                             f"the test's namespace cannot be created: {error}") from None
         cluster.namespace = self._namespace.name
+        cluster._refusals.rejections.clear()  # the labels of this namespace are no policy of the test
         cluster.eventually(lambda: cluster.get("serviceaccount", "default"), what="the namespace's ServiceAccount")
         if self.terms.image_login:
             cluster.create({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": _LOGIN},

@@ -12,7 +12,7 @@ from urllib.parse import urlencode
 import _kubeproof
 
 from .access import Identity, attributes_of, denied_verb, is_allowed, preparing
-from .assertions import expects_any_error, is_own_frame, place_of_caller
+from .assertions import is_own_frame, place_of_caller
 from .core import Core
 from .denials import Denials, Question
 from .errors import ApiError, Error, Forbidden, ForcedPull, NotFound, NoVerdict, TimedOut
@@ -22,7 +22,8 @@ from .mistakes import must_be_used
 from .objects import Object, Objects, origins, selector_text
 from .own_images import own_containers, pod_specs
 from .paging import read_pages
-from .pending import defer, defer_error
+from .pending import defer
+from .refusals import STRICT, UNDECLARED, Refusals
 from .resources import Resource, Resources
 from .sightings import Sightings, namespace_address
 from .unmodeled import describe_unmodeled
@@ -34,8 +35,6 @@ Labels = Union[str, Mapping[str, str]]
 
 _CRD_TIMEOUT = 60.0
 _SCHEMA_TIMEOUT = 10.0
-# Server-side apply refuses an unknown field in these words, even without strict validation.
-_UNDECLARED = "field not declared in schema"
 _PATCHES = {
     "merge": "application/merge-patch+json",
     "strategic": "application/strategic-merge-patch+json",
@@ -64,6 +63,7 @@ class Kube:
         self._is_namespace_implied = False  # by the latest call
         if self._owner is self:
             self._sightings = Sightings()
+            self._refusals = Refusals()
             self._denials = Denials(cluster, self.request, self._list, self._resources, self._sightings)
             self._field_paths = FieldPaths(cluster, lambda path: self._request("GET", path, None, None,
                                                                                within=_SCHEMA_TIMEOUT))
@@ -126,6 +126,8 @@ class Kube:
         error = self._identity.error_of(code, status)
         if verb := denied_verb(error):
             self._note_access(question._replace(verb=verb), False)
+        if isinstance(error, ApiError) and not self._cluster._is_in_run:  # a run records the errors of its clients
+            self._owner._refusals.note_refusal(error, question, is_other_user=self._owner is not self)
         return error
 
     # ---- objects ----
@@ -239,7 +241,7 @@ class Kube:
                 except ApiError as error:
                     if how == "strategic" and isinstance(error, NotFound):
                         break
-                    if error.code != 415 and (strict or _UNDECLARED not in error.message):
+                    if error.code != 415 and (strict or UNDECLARED not in error.message):
                         raise
             try:
                 return self.request("PATCH", path, item, query=validation, content_type=_PATCHES["merge"])
@@ -375,6 +377,8 @@ class Kube:
             self._note_access(Question.of_request(method, path), True)
         if "dryRun=" not in target:
             self._owner._sightings.note(path, parsed)
+            if method in ("POST", "PUT", "PATCH"):
+                self._owner._refusals.note_write(parsed)
         if is_of_secrets and isinstance(parsed, dict) and parsed.get("kind") == "Secret":
             _kubeproof.hide_secrets(parsed, [])
         self._cluster._note_write(method, path)
@@ -475,16 +479,10 @@ def _explaining_strictness() -> Iterator[None]:
     try:
         yield
     except ApiError as error:
-        is_strict = "strict decoding error" in error.message  # text of: the API server
-        is_unknown = is_strict or _UNDECLARED in error.message
-        lacks_namespace = isinstance(error, NotFound) and error.status.get("details", {}).get("kind") == "namespaces"
-        if (is_unknown or lacks_namespace) and expects_any_error("ApiError", "Error", "Exception"):
-            defer_error(NoVerdict(f"the test accepts any refusal at {place_of_caller()}, and this one concerns a name "
-                                  f"in the request; if it is the expected one, give pytest.raises a `match`: {error}"))
-        if is_strict:
+        if STRICT in error.message:
             error.args = (f"{error}\nUnknown fields are refused, as in kubectl. Earlier versions of kubeproof let the "
                           "server drop them; pass strict=False to get that behavior.",)
-        elif _UNDECLARED in error.message:
+        elif UNDECLARED in error.message:
             error.args = (f"{error}\nUnknown fields are refused, as in kubectl. Pass strict=False to drop them.",)
         raise
 

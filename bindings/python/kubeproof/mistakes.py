@@ -9,8 +9,10 @@ import sys
 from types import CodeType
 from typing import Any, Callable, Optional
 
+from .assertions import blindly_expected, place_of_caller
 from .commands import CommandFailed
-from .errors import ApiError, Error, TimedOut, Unreachable
+from .errors import ApiError, Error, NoVerdict, TimedOut, Unreachable
+from .pending import defer
 
 
 def name_of(given: Any) -> str:
@@ -28,6 +30,20 @@ def is_of_library(error: Exception) -> bool:
 def may_be_an_outage(error: Exception) -> bool:
     """Whether a server that is down can cause it, in a library or in a call such as `exec`."""
     return is_of_library(error) or isinstance(error, (ApiError, CommandFailed, TimedOut, Unreachable))
+
+
+def doubted[E: Exception](error: E, reason: str, *classes: str) -> E:
+    """Returns the error. A test has no verdict if it blindly accepts it as one of `classes`, or as any error."""
+    place = place_of_caller()
+
+    def check() -> None:
+        caught = error.__traceback__  # begins at the frame that has caught the error
+        if caught and blindly_expected(caught.tb_frame, caught.tb_lineno) & {*classes, "Error", "Exception"}:
+            raise NoVerdict(f"the test accepts any refusal at {place}, and this one {reason}; if it is the expected "
+                            f"one, give pytest.raises a `match`: {error}")
+
+    defer(error, check)
+    return error
 
 
 def truth_of(answer: Any) -> Optional[bool]:

@@ -6,6 +6,7 @@ from typing import Any, Callable, Iterator, NamedTuple, Optional
 from urllib.parse import quote
 
 from .errors import Error, NotFound
+from .mistakes import doubted
 
 
 class Resource(NamedTuple):
@@ -49,7 +50,7 @@ class Resources:
             for resource in self._of_version(api_version, fresh):
                 if resource.kind == kind:
                     return resource
-        raise Error(f"this server has no {kind} in {api_version}")
+        raise doubted(Error(f"this server has no {kind} in {api_version}"), "concerns an unknown kind")
 
     def serves(self, api_version: str, kind: str) -> bool:
         """Whether the server's discovery documents list this kind now."""
@@ -63,7 +64,7 @@ class Resources:
                 for resource in self._of_version(version, fresh):
                     if word in resource.names:
                         return resource
-        raise Error(f"this server has no resource '{name}'")
+        raise doubted(Error(f"this server has no resource '{name}'"), "concerns an unknown kind")
 
     def _versions(self, group: str, fresh: bool) -> Iterator[str]:
         if not group:

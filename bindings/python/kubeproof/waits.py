@@ -15,7 +15,7 @@ from .diagnosis import diagnose, summarize
 from .errors import ApiError, Forbidden, NotFound, NoVerdict, StoreError, TimedOut, Unreachable
 from .finding import Finding, Violation
 from .kube import kind_and_name
-from .mistakes import is_of_library, name_of, refuse_unrun
+from .mistakes import doubted, is_of_library, name_of, refuse_unrun
 from .objects import Object
 from .rollout_status import ROLLING_KINDS, is_available_when_updated, remaining
 from .sightings import Address
@@ -196,7 +196,10 @@ class Waits(Api):
                     raise
                 last = error
             if self._cluster.now >= deadline:
-                raise self._timed_out(problem(last), namespace)
+                timeout = self._timed_out(problem(last), namespace)
+                if isinstance(last, NotFound):
+                    doubted(timeout, "only shows that an object does not exist", "TimedOut", "TimeoutError")
+                raise timeout
             self._cluster.sleep(pause)
             pause = min(pause * 2, 0.1)
 

@@ -9,12 +9,13 @@ import pytest
 import kubeproof as kp
 
 PREAMBLE = '''
-import copy, json, pickle
+import contextlib, copy, json, pickle
 import pytest
 import kubeproof as kp
 
 pytestmark = pytest.mark.kubeproof(nodes=1, members=1)
 POD = "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: c, image: kubeproof/testpod}]}}"
+INVALID = POD.replace("name: c", "name: C")
 STALE = [{"type": kind, "process": 0, "f": f, "value": value} for f, value in (("write", 1), ("read", 2))
          for kind in ("invoke", "ok")]
 
@@ -32,6 +33,24 @@ def denied(call, *arguments):
 def start_pod(cluster):
     cluster.apply(POD)
     return cluster.wait_for("pod/web")
+
+def restrict(cluster):
+    cluster.patch("namespace/default", {"metadata": {"labels": {"pod-security.kubernetes.io/enforce": "restricted"}}})
+    cluster.sleep(2)
+
+def forbid_pods(cluster):
+    head = {"apiVersion": "admissionregistration.k8s.io/v1", "metadata": {"name": "no-pods"}}
+    rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}
+    cluster.apply([{**head, "kind": "ValidatingAdmissionPolicy",
+                    "spec": {"matchConstraints": {"resourceRules": [rule]}, "validations": [{"expression": "false"}]}},
+                   {**head, "kind": "ValidatingAdmissionPolicyBinding",
+                    "spec": {"policyName": "no-pods", "validationActions": ["Deny"]}}])
+    cluster.sleep(5)
+
+@contextlib.contextmanager
+def any_refusal():
+    with pytest.raises(kp.ApiError):
+        yield
 
 def serve(cluster):
     cluster.apply(POD.replace("testpod", "testpod, args: [http, --port=8080]"))
@@ -158,6 +177,41 @@ CASES = [
         assert not pod.at("spec.podCIDRs.5") and not cluster.get("node/node-1").at("spec.podCIDRs.5")''', PASS, ""),
     ('with pytest.raises(kp.ApiError): cluster.create(POD.replace("image", "imaeg"))', NONE, "accepts any refusal"),
     ('with pytest.raises(kp.ApiError, match="imaeg"): cluster.create(POD.replace("image", "imaeg"))', PASS, ""),
+    ('with pytest.raises(kp.ApiError): cluster.create(INVALID)', PASS, ""),
+    ('with pytest.raises(kp.ApiError): cluster.get("namespace/absent")', PASS, ""),
+    ('with pytest.raises(kp.Error): cluster.create(POD.replace("Pod", "Pdo"))', NONE, "has no Pdo"),
+    ('with pytest.raises(Exception): cluster.list("secrest")', NONE, "no resource 'secrest'"),
+    ('''dev = bind(cluster, "admin")
+        with pytest.raises(kp.ApiError): dev.get("secret", "typo", "payments")''', NONE, "does not deny this user"),
+    ('''dev = bind(cluster, "admin")
+        with pytest.raises(kp.NotFound): dev.get("secret", "absent", "payments")''', PASS, ""),
+    ('''dev = bind(cluster, "view")
+        with pytest.raises(kp.ApiError): dev.list("secrets", "payments")''', PASS, ""),
+    ('with pytest.raises(kp.ApiError): cluster.as_user(token="wrong").list("secrets")', PASS, ""),
+    ('''restrict(cluster)
+        with pytest.raises(kp.Forbidden): cluster.create(POD.replace("spec: {", "spec: {priorityClassName: hihg, "))''',
+     NONE, "comes from no policy"),
+    ('''restrict(cluster)
+        with pytest.raises(kp.Forbidden): cluster.create(POD)''', PASS, ""),
+    ('''restrict(cluster)
+        with pytest.raises(kp.Invalid): cluster.create("{apiVersion: v1, kind: Secret, metadata: {name: A}}")''',
+     PASS, ""),
+    *((f'''forbid_pods(cluster)
+        with {block}: cluster.create({pod})
+        {after}''', outcome, "comes from no policy" * (outcome == NONE)) for block, pod, after, outcome in [
+        ("pytest.raises(kp.ApiError)", "INVALID", "", NONE),
+        ("pytest.raises(kp.Invalid)", "INVALID", "", NONE),
+        ("pytest.raises((kp.Forbidden, kp.Invalid))", "INVALID", "", NONE),
+        ("pytest.raises(kp.ApiError) as refusal", "INVALID", "", NONE),
+        ("any_refusal()", "INVALID", "", NONE),
+        ("pytest.raises(kp.ApiError) as refusal", "INVALID", 'assert "RFC 1123" in refusal.value.message', PASS),
+        ('pytest.raises(kp.ApiError, match="RFC 1123")', "INVALID", "", PASS),
+        ("contextlib.suppress(kp.ApiError)", "INVALID", "", PASS),
+        ("pytest.raises(kp.ApiError)", "POD", "", PASS)]),
+    ('with pytest.raises(kp.TimedOut): cluster.wait_for("pod/wbe", within=1)', NONE, "an object does not exist"),
+    ('with pytest.raises(kp.TimedOut, match="not found"): cluster.wait_for("pod/absent", within=1)', PASS, ""),
+    ('''start_pod(cluster)
+        with pytest.raises(kp.TimedOut): cluster.wait_for("pod/web", lambda pod: pod.ending, within=1)''', PASS, ""),
 
     ('cluster.faults.lose_node("node-1"); cluster.sleep(5)', NONE, "lose_node(...) at test_it.py:"),
     ('cluster.faults.inject("kill", start_pod(cluster))', NONE, "never entered"),
