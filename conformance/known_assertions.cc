@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <ranges>
 
 #include "reference/base/strings.h"
 #include "reference/base/wildcards.h"
@@ -11,9 +12,9 @@ namespace kp::conformance {
 namespace {
 
 // The beginnings of the lines that describe the surroundings of a failed check.
-constexpr std::array<std::string_view, 8> kDescriptions = {
-    "last seen: ", "pods:",    "warning events:", "last log lines of ",
-    "rule: ",      "source: ", "shrunk in ",      "not shrunk: "};
+constexpr std::array<std::string_view, 10> kDescriptions = {
+    "last seen: ", "pods:",      "warning events:", "last log lines of ", "rule: ",
+    "source: ",    "shrunk in ", "not shrunk: ",    "received: ",         "control: "};
 
 struct FailedCheck {
   std::string first_line;
@@ -56,6 +57,10 @@ bool Matches(const FailedCheck& check, const std::string& assertion) {
 }
 
 }  // namespace
+
+std::vector<std::string> FailedChecksIn(std::string_view message) {
+  return ChecksIn(message) | std::views::transform(&FailedCheck::first_line) | std::ranges::to<std::vector>();
+}
 
 std::optional<std::string> UnknownCheckIn(std::string_view message, const std::vector<std::string>& assertions) {
   const std::vector<FailedCheck> checks = ChecksIn(message);

@@ -8,6 +8,9 @@
 
 namespace kp::conformance {
 
+// Returns the first line of each failed check in `message`.
+std::vector<std::string> FailedChecksIn(std::string_view message);
+
 // Returns the first line of the first failed check in `message` that none of the assertions matches.
 //
 // A message reports several checks if rows of a table have failed. An assertion matches a check whose text ends with

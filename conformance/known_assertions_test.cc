@@ -32,6 +32,11 @@ TEST(KnownAssertions, MustCoverTheIndentedLinesOfACheck) {
   EXPECT_EQ(UnknownCheckIn(message + "\n  b: expected 1, got 3", known), "these fields differ");
 }
 
+TEST(KnownAssertions, IgnoreWhatARunOnAUsersClusterAdds) {
+  const std::string message = "expected: a reply\nreceived: none\ncontrol: a sound cluster gets past this check";
+  EXPECT_EQ(UnknownCheckIn(message, {"expected: a reply"}), std::nullopt);
+}
+
 TEST(KnownAssertions, MayContinueIntoTheDescription) {
   const std::string message = "expected: a pod\nlast seen: Job a\n  status.active: 0\npods:\n  Pod b: Pending";
   EXPECT_EQ(UnknownCheckIn(message, {"expected: a pod"}), std::nullopt);

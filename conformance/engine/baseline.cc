@@ -100,7 +100,6 @@ Result<RunBaseline> RunBaseline::Of(const RunRecord& earlier, const RunRecord& r
   baseline.tool_ = earlier.tool;
   baseline.server_ = earlier.server;
   baseline.started_ = earlier.started;
-  baseline.compares_causes_ = earlier.tool == run.tool;
   for (const TestResult& result : earlier.results) {
     if (std::ranges::count(run.backends, result.backend) > 0) baseline.Add(result);
   }
@@ -157,7 +156,7 @@ bool RunBaseline::Tolerates(const TestResult& result) const {
   const Test* test = result.outcome == Outcome::kFail || IsUnexamined(result) ? FindFailed(result) : nullptr;
   // The expiry of an expected failure would otherwise mean nothing.
   if (test == nullptr || result.reason == reports::Reason::kExpired) return false;
-  return !compares_causes_ || test->causes.contains(CauseOf(result, OwnMessage(result)));
+  return test->causes.contains(CauseOf(result, OwnMessage(result)));
 }
 
 void RunBaseline::MarkFailure(TestResult& result) const {
@@ -220,10 +219,7 @@ void RunBaseline::AddToClaim(RunRecord& run) const {
   if (const size_t repaired = changed[reports::kRepaired].size(); repaired > 0) {
     run.claim.Needs("repaired since the baseline", {.count = static_cast<int64_t>(repaired)});
   }
-  const size_t tolerated = changed[reports::kSameFailure].size();
-  LimitIfAny(run.claim, tolerated, "failed in the baseline too");
-  if (tolerated > 0 && !compares_causes_)
-    run.claim.Limit("causes were not compared, because the baseline is of " + tool_);
+  LimitIfAny(run.claim, changed[reports::kSameFailure].size(), "failed in the baseline too");
   if (!inconclusive.ids.empty()) {
     run.claim.Doubt(inconclusive.Text("no longer has a verdict", "no longer have a verdict"));
   }

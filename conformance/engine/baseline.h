@@ -52,7 +52,6 @@ class RunBaseline {
   std::string server_;
   WallTime started_{};
   // Messages change between releases of kubeproof.
-  bool compares_causes_ = true;
 };
 
 // Whether --rerun-failed selects the test: it failed, had no verdict, no longer ran, or was not reached.

@@ -128,13 +128,25 @@ TEST(RunBaseline, ToleratesNothingDuringAnOutage) {
   EXPECT_EQ(reports::CountOutcomes(run)[Outcome::kFail], 2);
 }
 
-TEST(RunBaseline, SaysThatItIsOfAnotherServerOrRelease) {
-  RunRecord earlier = RunWith({Ended(Outcome::kFail, "in other words")});
+TEST(RunBaseline, OfAnotherServerAndReleaseToleratesOnlyTheSameFailure) {
+  RunRecord earlier = RunWith({Ended(Outcome::kFail, "no owner")});
   earlier.tool = "kubeproof 0.1.0";
   earlier.server = "v1.33.1 at b:6443";
-  const RunRecord run = Compared(earlier, RunWith({Ended(Outcome::kFail, "no owner")}));
-  EXPECT_THAT(reports::VerdictOf(run).Line(), testing::AllOf(StartsWith("PASS"), HasSubstr("causes were not compared"),
-                                                             HasSubstr("another server, b:6443")));
+  const auto verdict = [&](const char* message) {
+    return reports::VerdictOf(Compared(earlier, RunWith({Ended(Outcome::kFail, message)}))).Line();
+  };
+  EXPECT_THAT(verdict("no owner"), testing::AllOf(StartsWith("PASS"), HasSubstr("another server, b:6443")));
+  EXPECT_THAT(verdict("another bug"), StartsWith("FAIL"));
+}
+
+TEST(RunBaseline, DoesNotTolerateAnotherRowOfATable) {
+  const std::string table = "must be refused:\n  a name that is too long: accepted";
+  const auto verdict = [&](const std::string& message) {
+    const RunRecord earlier = RunWith({Ended(Outcome::kFail, table)});
+    return reports::VerdictOf(Compared(earlier, RunWith({Ended(Outcome::kFail, message)}))).Line();
+  };
+  EXPECT_THAT(verdict(table + "\npods:\n  Pod p: Pending"), StartsWith("PASS"));
+  EXPECT_THAT(verdict(table + "\n  a negative count: accepted"), StartsWith("FAIL"));
 }
 
 TEST(RunBaseline, IsRefusedIfAComparisonWouldMeanNothing) {

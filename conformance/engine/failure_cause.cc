@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "conformance/known_assertions.h"
+
 namespace kp::cli {
 namespace {
 
@@ -59,8 +61,15 @@ std::string CauseOf(const reports::TestResult& result, std::string_view message)
   // A repeated request also is a step, and may come at any point.
   const auto is_own = [](const reports::Step& step) { return step.detail.empty(); };
   const auto step = std::find_if(result.steps.rbegin(), result.steps.rend(), is_own);
-  return WithoutVolatileWords(step == result.steps.rend() ? "" : step->text) + "\n" +
-         WithoutVolatileWords(StatementOf(message));
+  const std::string_view statement = StatementOf(message);
+  std::string cause = WithoutVolatileWords(step == result.steps.rend() ? "" : step->text);
+  // A table and a case go on after a wrong row, and a further wrong row is another failure.
+  const bool has_rows = statement.ends_with(':') || result.id.starts_with("documented/");
+  for (const std::string& check :
+       has_rows ? conformance::FailedChecksIn(message) : std::vector{std::string(statement)}) {
+    if (!check.starts_with("self: ")) cause += "\n" + WithoutVolatileWords(check);
+  }
+  return cause;
 }
 
 }  // namespace kp::cli

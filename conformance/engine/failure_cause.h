@@ -11,7 +11,7 @@ namespace kp::cli {
 // The text without its generated names, addresses, counts and times. HTTP status codes stay.
 std::string WithoutVolatileWords(std::string_view text);
 
-// The step at which the test failed and the statement of its failure, both without volatile words. `message` is the
+// The step at which the test failed and its failed checks, all without volatile words. `message` is the
 // result's message as the test gave it.
 std::string CauseOf(const reports::TestResult& result, std::string_view message);
 
