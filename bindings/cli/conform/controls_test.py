@@ -61,6 +61,12 @@ class Controls(unittest.TestCase):
             results, _ = self.conform([behaviour], code=code)
         self.assertIn("control: a sound cluster gets past this check", results[behaviour]["message"])
 
+    def test_a_policy_that_adds_requests_hides_no_bug_of_validation(self):
+        for mutant, code in ("", 0), ("pod-is-smaller-than-its-containers", 1):
+            self.start(mutant)
+            self.request_in_every_pod("ephemeral-storage")
+            self.conform(["validation/pods/resources-of-the-pod"], code=code)
+
     def test_a_failure_that_the_control_reproduces_is_set_aside(self):
         behaviour = "pods/resources/class-of-service"
         self.start()

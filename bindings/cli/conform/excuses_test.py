@@ -127,12 +127,6 @@ class Excuses(unittest.TestCase):
         for result in self.conform(judge, ids, "--image=r.example/testpod:1")[0].values():
             self.assert_outcome(result, "pass")
 
-    def test_a_row_of_validation_is_left_out_if_admission_completes_its_field(self):
-        judge = changing_pods(lambda spec: spec.setdefault("dnsConfig", {"options": [{"name": "ndots", "value": "2"}]}))
-        result = self.conform(judge, ["validation/pods/name-servers"])[0]["validation/pods/name-servers"]
-        self.assert_outcome(result, "pass")
-        self.assertEqual(1, json.dumps(result["steps"]).count("left out, because admission changes the field"))
-
     def changing(self, resource, change):
         def judge(method, path, _headers, body):
             if not creates(resource, method, path):

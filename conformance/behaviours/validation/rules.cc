@@ -4,10 +4,7 @@
 #include <string>
 
 #include "conformance/behaviours/exchange.h"
-#include "conformance/guest/admission_changes.h"
 #include "conformance/guest/direct_call.h"
-#include "conformance/guest/namespace_level.h"
-#include "conformance/guest/pod_rules.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/guest/served_release.h"
 #include "reference/api/codecs/json.h"
@@ -35,28 +32,6 @@ std::string Complaint(const Context::ApiResult& answer, const BadObject& bad) {
 
 void FailWith(Context& t, const std::string& complaints) {
   if (!complaints.empty()) t.Fail(complaints);
-}
-
-bool IsAmongChanges(std::string_view field, const Value& sent, const Value& made) {
-  return std::ranges::any_of(ChangesByAdmission(sent, made), [&](const std::string& path) {
-    // Items that are added to a list, such as env or volumes, do not repair the others.
-    const std::string name = path.substr(path.rfind('.'));
-    const bool is_replaced = name == ".image" || name == ".imagePullPolicy" || name == ".resources" ||
-                             name == ".securityContext" || name == ".dnsConfig" || name == ".dnsPolicy";
-    return is_replaced && field.find(name) != std::string_view::npos;
-  });
-}
-
-// Whether admission has changed the field of a pod that the test has just sent. Validation never saw what was sent.
-bool WasChanged(Context& t, const Context::ApiResult& answer, std::string_view field) {
-  if (!IsRemote(t) || t.creations().empty()) return false;
-  const Creation& last = t.creations().back();
-  if (answer.ok()) return last.made == *answer && IsAmongChanges(field, last.sent, last.made);
-  if (last.resource != client::kPods || answer.error().code() != 422) return false;
-  // A refusal does not show the changes, but a valid pod does.
-  const Value valid = FitProbePod(Pod("valid"));
-  const Context::ApiResult made = DryRunPod(t.cluster(), t.ns(), valid);
-  return made.ok() && IsAmongChanges(field, valid, *made);
 }
 
 // False if the user may not list the configurations.
@@ -100,14 +75,8 @@ void ExpectAllRefused(Context& t, const std::vector<BadObject>& objects, Send&& 
   std::string complaints;
   for (const BadObject& bad : objects) {
     if (!IsSince(t, bad.since)) continue;
-    const Context::ApiResult answer = send(bad.object);
-    const std::string complaint = Complaint(answer, bad);
-    if (complaint.empty()) continue;
-    if (WasChanged(t, answer, bad.field)) {
-      t.Step("left out, because admission changes the field: " + std::string(bad.what));
-    } else {
-      complaints += "\n  " + std::string(bad.what) + ": " + complaint;
-    }
+    const std::string complaint = Complaint(send(bad.object), bad);
+    if (!complaint.empty()) complaints += "\n  " + std::string(bad.what) + ": " + complaint;
   }
   FailWith(t, complaints.empty() ? "" : "must be refused:" + complaints);
 }
