@@ -71,10 +71,10 @@ struct KeyRule {
 };
 using Rules = std::span<const KeyRule>;
 
-constexpr KeyRule kCaseRules[] = {{"id", kText},        {"then", kText},     {"since", kText},
-                                  {"until", kText},     {"needs", kStrings}, {"leaveAlone", kStrings},
-                                  {"steps", kSteps},    {"bundled", kText},  {"contradicts", kText},
-                                  {"correction", kText}};
+constexpr KeyRule kCaseRules[] = {{"id", kText},         {"then", kText},       {"since", kText},
+                                  {"until", kText},      {"needs", kStrings},   {"leaveAlone", kStrings},
+                                  {"steps", kSteps},     {"bundled", kText},    {"contradicts", kText},
+                                  {"correction", kText}, {"endsPods", kBoolean}};
 constexpr KeyRule kIdentityRules[] = {{"user", kText},         {"groups", kStrings},
                                       {"token", kText},        {"anonymous", kBoolean},
                                       {"impersonates", kText}, {"impersonatedGroups", kStrings}};

@@ -83,7 +83,7 @@
 
 - id: documented/cluster-defaults/optional-admission-plugins
   then: Unless a flag enables them, the plugins for node selectors, tolerations and anti-affinity neither change nor reject pods.
-  leaveAlone: [scheduling, resources]
+  leaveAlone: [scheduling]
   steps:
     - &flags
       note: sets `flags` to the command lines of the control plane; the bundled cluster runs with its defaults

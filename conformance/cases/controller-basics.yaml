@@ -95,7 +95,6 @@
       cites: "0608e1954e"
 - id: documented/controller-basics/no-swap-requests
   then: A container can request memory, but not swap space.
-  leaveAlone: [resources]
   steps:
     - create: Pod/a
       dry: true

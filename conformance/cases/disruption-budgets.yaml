@@ -196,7 +196,6 @@
 - id: documented/disruption-budgets/own-limit-is-no-disruption
   then: A pod that is killed for exceeding its memory limit does not get the condition DisruptionTarget.
   needs: [real-containers]
-  leaveAlone: [resources]
   steps:
     - {create: Pod/a, with: {spec.restartPolicy: Never, spec.containers.c: {args: [oom], resources: {limits: {memory: 32Mi}}}}}
     - {get: Pod/a, wait: 60s, has: {status.phase: Failed}}

@@ -364,6 +364,7 @@
 - id: documented/job-tracking/logs-of-completed-pod
   then: The log of a pod can be read after its Job has completed.
   needs: [real-containers]
+  endsPods: true
   steps:
     - {create: Job/a, with: {spec.template.spec.containers.c.args: [echo, result]}}
     - {get: Job/a, wait: 60s, has: *complete}

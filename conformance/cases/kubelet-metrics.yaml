@@ -1,7 +1,6 @@
 - id: documented/kubelet-metrics/resource-usage
   then: A kubelet reports the processor time and the working set of its node and its containers, as metrics and in a summary.
   needs: [nodes, real-containers]
-  leaveAlone: [resources]
   steps:
     - create: Pod/a
       with:

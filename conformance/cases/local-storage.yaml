@@ -1,6 +1,5 @@
 - id: documented/local-storage/quantities
   then: Ephemeral storage is a quantity of bytes, with decimal or binary suffixes or an exponent, and a quota counts it so.
-  leaveAlone: [resources]
   steps:
     - each:
         - {name: decimal, sizes: [1E, 2P, 3T, 4G, 5M, 6k, "7"], bytes: "1002003004005006007"}
@@ -91,7 +90,6 @@
 - id: documented/local-storage/memory-volume-counts-as-memory
   then: A container that writes more than its memory limit to a memory volume is killed, and one that writes less is not.
   needs: [nodes, real-containers]
-  leaveAlone: [resources]
   steps:
     - create: Pod/a
       with:

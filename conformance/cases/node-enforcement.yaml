@@ -101,7 +101,6 @@
 - id: documented/node-enforcement/restart-after-oom
   then: A container that is killed for exceeding its memory is restarted if its pod's policy says so.
   needs: [real-containers]
-  leaveAlone: [resources]
   steps:
     - each: [Always, Never]
       create: Pod/${item.lowerAscii()}
@@ -167,7 +166,7 @@
 - id: documented/node-enforcement/unknown-runtime
   then: A pod whose RuntimeClass names a handler that its node does not have is not started.
   needs: [real-containers]
-  leaveAlone: [resources, scheduling]
+  leaveAlone: [scheduling]
   steps:
     - {create: "RuntimeClass/${own}", from: {handler: no-such-handler}}
     - {create: Pod/a, wait: true, with: {spec.runtimeClassName: "${own}"}}
@@ -297,7 +296,6 @@
 - id: documented/node-enforcement/admission-by-cpu-requests
   then: A kubelet admits a pod by its CPU request, and not by its limit.
   needs: [nodes]
-  leaveAlone: [resources]
   steps:
     - steps: *host
     - each: [[limited, 1m, Running], [requesting, "2000", Failed]]

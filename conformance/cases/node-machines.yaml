@@ -210,7 +210,6 @@
 - id: documented/node-machines/no-swap
   then: By default, the control group of a burstable container allows no swap space.
   needs: [real-containers]
-  leaveAlone: [resources]
   steps:
     - {create: Pod/a, with: {spec.containers.c.resources: {requests: {memory: 16Mi}, limits: {memory: 64Mi}}}}
     - *running

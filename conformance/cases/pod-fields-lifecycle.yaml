@@ -258,6 +258,7 @@
 - id: documented/pod-fields-lifecycle/sidecar
   then: A sidecar is restarted even in a pod that never restarts, and is stopped when the regular containers have completed.
   needs: [real-containers]
+  endsPods: true
   steps:
     - create: Pod/a
       with:

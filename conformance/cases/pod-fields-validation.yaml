@@ -437,7 +437,7 @@
 
 - id: documented/pod-fields-validation/overhead
   then: A pod gets the overhead of its RuntimeClass, and has none without one.
-  leaveAlone: [resources, scheduling]
+  leaveAlone: [scheduling]
   steps:
     - &class {create: "RuntimeClass/${own}", with: {handler: a, overhead: {podFixed: {cpu: 10m}}}}
     - {create: Pod/a, dry: true, with: {spec.runtimeClassName: "${own}"}, wait: true, has: {spec.overhead.cpu: 10m}, cites: "8a77761cba"}

@@ -92,7 +92,6 @@
 
 - id: documented/pod-resource-use/extended-resource-names
   then: A resource counts as extended, and so needs whole numbers, only if its name has a domain other than kubernetes.io.
-  leaveAlone: [resources]
   steps:
     - create: Pod/a
       dry: true

@@ -1,6 +1,5 @@
 - id: documented/pod-spec-rules/memory-suffixes
   then: Each decimal and binary suffix of a memory quantity stands for an exact number of bytes.
-  leaveAlone: [resources]
   steps:
     - create: Pod/a
       dry: true
@@ -35,7 +34,6 @@
     - {create: Pod/a, dry: true, with: {spec.containers.c.resources.limits.memory: 64000K}, status: 400}
 - id: documented/pod-spec-rules/cpu-precision
   then: A decimal CPU quantity equals its form in millicores, and no pod keeps a finer quantity than one millicore.
-  leaveAlone: [resources]
   steps:
     - create: Pod/a
       dry: true

@@ -69,7 +69,6 @@
 - id: documented/quota-limits/existing-pods
   then: A quota may exceed the cluster's capacity. Once it is exhausted or lowered, or a LimitRange tightened, only new pods are affected.
   needs: [nodes]
-  leaveAlone: [resources]
   steps:
     - {create: ResourceQuota/q, with: {spec.hard: {limits.memory: 1Ei}}}
     - {create: LimitRange/l, with: {spec.limits: [{type: Container, max: {memory: 1Pi}}]}}
@@ -212,7 +211,6 @@
 - id: documented/quota-limits/logs-count-as-storage
   then: A pod whose log outgrows its limit for ephemeral storage is evicted.
   needs: [real-containers]
-  leaveAlone: [resources]
   steps:
     - with: {spec.containers.c.resources.limits.ephemeral-storage: 400Ki}
       steps: [{create: Pod/quiet}, {create: Pod/a, with: {spec.containers.c.args: [log, --lines=60000, --every=1ms]}}]

@@ -168,7 +168,7 @@
 
 - id: documented/scheduling-fields/runtime-class-handler
   then: The handler of a RuntimeClass is a DNS label that cannot be changed, and a pod cannot bring another overhead than that of its class.
-  leaveAlone: [scheduling, resources]
+  leaveAlone: [scheduling]
   steps:
     - create: RuntimeClass/${own}
       from: {handler: a, overhead: {podFixed: {cpu: 10m}}}

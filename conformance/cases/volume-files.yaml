@@ -239,7 +239,6 @@
 - id: documented/volume-files/empty-dir-medium
   then: An emptyDir is by default on the file system of the kubelet's files, and one in memory is a tmpfs of its limit or the pod's.
   needs: [nodes, real-containers]
-  leaveAlone: [resources]
   steps:
     - create: Pod/a
       with:

@@ -102,7 +102,6 @@
 - id: documented/workload-decisions/too-little-memory-on-the-named-node
   then: A pod that names its node and requests more memory than the node has fails, and its reason names the memory.
   needs: [nodes]
-  leaveAlone: [resources]
   steps:
     - {create: Pod/a}
     - {get: Pod/a, wait: 90s, save: placed, has: {status.phase: Running}}

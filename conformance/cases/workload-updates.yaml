@@ -66,7 +66,6 @@
 
 - id: documented/workload-updates/stateful-set-strategy
   then: A change of a container, a label, a resource or an annotation replaces the pod of a StatefulSet with RollingUpdate, and not with OnDelete.
-  leaveAlone: [resources]
   steps:
     - each: [{name: rolls, type: RollingUpdate}, {name: waits, type: OnDelete}]
       create: StatefulSet/${item.name}

@@ -103,6 +103,7 @@ void PodWrites::MakeRoomFor(const std::string& ns, const Value& pod) {
 
 Value PodWrites::Object(const ObjectRef& ref, const Value& object, const client::WriteOptions& options) {
   if (ref.resource == client::kNodes && !options.dry_run) has_own_nodes_ = true;
+  if (ref.subresource == "ephemeralcontainers") return WithEphemeralContainers(ref, object);
   const std::optional<KeyPath> path = PodPathOf(ref.resource);
   if (!path || !ref.subresource.empty() || ValueAt(object, *path)["spec"]["containers"].empty()) return object;
   // The spec of a stored pod is immutable.
@@ -111,6 +112,14 @@ Value PodWrites::Object(const ObjectRef& ref, const Value& object, const client:
   // Pod Security only warns about templates, so they matter only if pods are created from them.
   if (path->empty() || (!options.dry_run && ref.resource != client::kPodTemplates)) MakeRoomFor(ref.ns, pod);
   return WithValueAt(object, *path, pod);
+}
+
+// `pod` is a Pod or a merge patch of one.
+Value PodWrites::WithEphemeralContainers(const ObjectRef& ref, const Value& pod) {
+  const Value& containers = pod["spec"]["ephemeralContainers"];
+  if (!containers.is_array()) return pod;
+  const auto fit = [&](const Value& container) { return FitEphemeralContainer(container, OptionsFor(ref.ns)); };
+  return pod.With({"spec", "ephemeralContainers"}, WithEachItem(containers, fit));
 }
 
 Value PodWrites::MergePatch(const ObjectRef& ref, PatchType type, const Value& patch) {
@@ -151,11 +160,8 @@ Value PodWrites::JsonPatch(const ObjectRef& ref, const Value& patch) {
 
 Value PodWrites::Patch(const ObjectRef& ref, PatchType type, const Value& patch, const client::WriteOptions& options) {
   if (type == PatchType::kApply) return Object(ref, patch, options);
-  if (const Value& added = patch["spec"]["ephemeralContainers"]; ref.resource == client::kPods && added.is_array()) {
-    const auto fit = [&](const Value& container) { return FitEphemeralContainer(container, OptionsFor(ref.ns)); };
-    return patch.With({"spec", "ephemeralContainers"}, WithEachItem(added, fit));
-  }
-  if (ref.resource == client::kPods || !PodPathOf(ref.resource) || !ref.subresource.empty()) return patch;
+  if (ref.resource == client::kPods) return WithEphemeralContainers(ref, patch);
+  if (!PodPathOf(ref.resource) || !ref.subresource.empty()) return patch;
   return type == PatchType::kJson ? JsonPatch(ref, patch) : MergePatch(ref, type, patch);
 }
 

@@ -30,6 +30,7 @@ class PodWrites {
 
  private:
   FitOptions OptionsFor(const std::string& ns);
+  api::Value WithEphemeralContainers(const client::ObjectRef& ref, const api::Value& pod);
   api::Value MergePatch(const client::ObjectRef& ref, client::PatchType type, const api::Value& patch);
   api::Value JsonPatch(const client::ObjectRef& ref, const api::Value& patch);
   void MakeRoomFor(const std::string& ns, const api::Value& pod);

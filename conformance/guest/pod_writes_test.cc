@@ -75,6 +75,14 @@ TEST_F(PodWritesTest, FitsContainersThatPatchesAdd) {
   EXPECT_EQ(fixtures::StrictestPodLevel(added["spec"]["template"]), "restricted");
 }
 
+TEST_F(PodWritesTest, FitsEphemeralContainersThatAnUpdateAdds) {
+  const Value added = Parsed("[{name: e, image: i}]");
+  const Value pod = test_.MustCreate(kPods, pod_).With({"spec", "ephemeralContainers"}, added);
+  const auto updated = test_.Update(kPods, pod.Without({"metadata", "resourceVersion"}), "ephemeralcontainers");
+  ASSERT_TRUE(updated.ok()) << updated.error().message();
+  EXPECT_EQ((*updated)["spec"]["ephemeralContainers"][0]["securityContext"]["allowPrivilegeEscalation"], false);
+}
+
 TEST_F(PodWritesTest, KeepsATemplateThatIsWrittenBack) {
   CreateSet();
   const Value set = test_.MustGet(kReplicaSets, "s").Without({"metadata", "resourceVersion"});

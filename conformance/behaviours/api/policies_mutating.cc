@@ -1,6 +1,7 @@
 // MutatingAdmissionPolicies: changes that expressions make to what clients write.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
+#include "conformance/behaviours/objects.h"
 
 namespace kp::conformance {
 
@@ -55,8 +56,6 @@ void AwaitData(Context& t, const Value& config_map, const Value& wanted) {
 }  // namespace
 
 BEHAVIOUR("api/policy/changes-objects") {
-  NeedNoSidecars(t);
-  t.LeaveAlone(PodAspect::kMetadata);
   const Value apply = Applies(
       "Object{metadata: Object.metadata{labels: {'app': variables.app}},"
       " spec: Object.spec{containers: [Object.spec.containers{name: 'c', workingDir: '/changed'}]}}");
@@ -70,10 +69,12 @@ BEHAVIOUR("api/policy/changes-objects") {
     return pod["metadata"]["labels"].Has("app");
   });
   t.Cite("11fbb08d5e 36d29e69d8 49ac64ab62 4c4b269063 6a2dcdd179 9643fffd82 c3691d2254 c6f2c54bd6 fae42472ac");
-  t.ExpectEq(pod["metadata"]["labels"], Obj({{"own", "yes"}, {"app", "a-app"}}), "labels");
+  t.ExpectEq(pod["metadata"]["labels"]["app"], "a-app", "the added label");
+  t.ExpectEq(pod["metadata"]["labels"]["own"], "yes", "the pod's own label");
   t.Cite("11fbb08d5e 36d29e69d8 6a2dcdd179 9643fffd82 c3691d2254");
-  t.ExpectEq(pod["spec"]["containers"][0]["workingDir"], "/changed", "a field of an item");
-  t.Expect(pod["spec"]["containers"].size() == 1 && !pod["spec"]["containers"][0]["image"].empty(),
+  t.ExpectEq(ContainerOf(pod, "c")["workingDir"], "/changed", "a field of an item");
+  t.Expect(pod["spec"]["containers"].size() == 1 + InjectedSidecars().ordinary.size() &&
+               !ContainerOf(pod, "c")["image"].empty(),
            "the rest of the container stays");
   t.EndCitation();
   t.Step("a Deployment");

@@ -104,6 +104,7 @@ class CaseRun {
     const bool uses_bundled_nodes = t_.cluster().Has("simulated-runtime") && !test_["needs"].empty();
     if (test_.Has("bundled") && (release.ends_with("+kubeproof") || uses_bundled_nodes))
       t_.NotApplicable("the bundled cluster " + std::string(Trim(test_["bundled"].AsString())));
+    if (test_["endsPods"].AsBool()) NeedPodsThatEnd(t_);
     if (needs_containers) t_.KeepContainersAlive();
     for (const Value& name : test_["leaveAlone"].items()) {
       const auto* aspect = std::ranges::find(kAspects, name.AsString(), &std::pair<std::string_view, PodAspect>::first);

@@ -148,7 +148,6 @@ BEHAVIOUR("config/limits/bound-claims") {
 }
 
 BEHAVIOUR("config/limits/of-several-ranges-all-hold") {
-  NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kResources);
   Limit(t, "a", ForContainers(Obj({{"max", Obj({{"cpu", "2"}})}})));
   Limit(t, "b", ForContainers(Obj({{"max", Obj({{"cpu", "1"}})}})));

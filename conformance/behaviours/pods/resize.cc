@@ -38,11 +38,16 @@ Value Resize(Context& t, const std::string& name, const Value& resources) {
   return t.Must(TryResize(t, name, resources), "resize");
 }
 
+// Admission may have added requests for other resources.
+Value CpuAndMemoryRequests(const Value& resources) {
+  return Requests(resources["requests"]["cpu"].AsString(), resources["requests"]["memory"].AsString());
+}
+
 // A container that is not running reports the resources that it will get, so it has to run.
 bool Has(const Value& pod, const Value& resources) {
   if (StatusOf(pod, "c")["state"]["running"].is_null()) return false;
   const Value& asked = ContainerOf(pod, "c")["resources"];
-  return asked["requests"] == resources["requests"] && StatusOf(pod, "c")["resources"] == asked &&
+  return CpuAndMemoryRequests(asked) == resources && StatusOf(pod, "c")["resources"] == asked &&
          ConditionOf(pod, kInProgress).is_null() && ConditionOf(pod, kPending).is_null();
 }
 
@@ -63,14 +68,13 @@ void HoldCpu(Context& t, const std::string& name, const std::string& cpu, const 
 }  // namespace
 
 BEHAVIOUR("pods/resize/containers-run-on") {
-  KeepOwnRequests(t);
   t.KeepContainersAlive();
   t.MustCreate(kPods, Resizable("p", "10m"));
   const Value before = AwaitReadyPod(t, "p");
   const Value wanted = Requests("20m", "24Mi");
   t.Cite("db2bcbcd12 eb95cc9d27");
   const Value resized = Resize(t, "p", wanted);
-  t.ExpectEq(ContainerOf(resized, "c")["resources"]["requests"], wanted["requests"], "spec of the pod");
+  t.ExpectEq(CpuAndMemoryRequests(ContainerOf(resized, "c")["resources"]), wanted, "spec of the pod");
   t.Cite("1e70f02368 6be3f03833 6c7edebb46 a7037379e6 db2bcbcd12");
   const Value after = AwaitResources(t, "p", wanted);
   t.Cite("1e70f02368 5f989f43d0 6c7edebb46 a7037379e6");
@@ -79,7 +83,6 @@ BEHAVIOUR("pods/resize/containers-run-on") {
 }
 
 BEHAVIOUR("pods/resize/containers-restart-that-ask-for-it") {
-  KeepOwnRequests(t);
   t.KeepContainersAlive();
   const Value policy = Arr({Obj({{"resourceName", "memory"}, {"restartPolicy", "RestartContainer"}})});
   const Value container = Container("c", {"sleep"}).With("resources", Requests("10m", "16Mi"));
@@ -110,7 +113,7 @@ BEHAVIOUR("pods/resize/too-much-for-the-node-is-infeasible") {
     return ConditionOf(now, kPending)["reason"].AsString() == "Infeasible";
   });
   t.Cite("9b11582eb2");
-  t.ExpectEq(StatusOf(pod, "c")["resources"]["requests"], Requests("10m", "16Mi")["requests"],
+  t.ExpectEq(CpuAndMemoryRequests(StatusOf(pod, "c")["resources"]), Requests("10m", "16Mi"),
              "requests of the container");
   t.EndCitation();
   t.Step("take it back");
@@ -169,7 +172,6 @@ BEHAVIOUR("pods/resize/deferred-ones-go-by-priority-and-age") {
 }
 
 BEHAVIOUR("pods/resize/init-containers-run-on") {
-  KeepOwnRequests(t);
   t.KeepContainersAlive();
   const Value init = Container("c", {"sleep"}).With("resources", Requests("10m", "16Mi"));
   t.MustCreate(kPods, PodOf("p", {Container("app")}).With({"spec", "initContainers"}, Arr({init})));
@@ -183,7 +185,6 @@ BEHAVIOUR("pods/resize/init-containers-run-on") {
 }
 
 BEHAVIOUR("pods/resize/is-a-generation-of-the-pod") {
-  KeepOwnRequests(t);
   t.KeepContainersAlive();
   t.ExpectEq(t.MustCreate(kPods, Resizable("p", "10m"))["metadata"]["generation"], 1, "generation of a new pod");
   t.ExpectEq(AwaitReadyPod(t, "p")["metadata"]["generation"], 1, "generation of a pod that runs");

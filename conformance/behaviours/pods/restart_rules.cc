@@ -41,7 +41,6 @@ BEHAVIOUR("pods/restart/a-containers-own-policy-comes-first") {
 }
 
 BEHAVIOUR("pods/restart/rules-look-at-the-exit-code") {
-  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   const Value ends = Container("c", {"exit", "42", "--after=200ms"});
   struct Case {

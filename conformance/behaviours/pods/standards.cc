@@ -77,7 +77,6 @@ void NeedCheckedRuntimeClass(Context& t, const Value& pod) {
 }  // namespace
 
 BEHAVIOUR("pods/standards/refuse-what-their-level-forbids") {
-  NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kSecurity);
   t.Cite("24a519459a 902761838d");
   t.Must(LabelNamespace(t, WithLatestVersion(t, "enforce", "baseline")), "label the namespace");
@@ -106,7 +105,6 @@ BEHAVIOUR("pods/standards/refuse-what-their-level-forbids") {
 }
 
 BEHAVIOUR("pods/standards/follow-their-version") {
-  NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kSecurity);
   t.Must(LabelNamespace(t, WithLatestVersion(t, "enforce", "restricted")), "label the namespace");
   t.Eventually("a pod without a seccomp profile is refused", [&] { return IsRefused(t, Careful("p")); });
@@ -116,7 +114,6 @@ BEHAVIOUR("pods/standards/follow-their-version") {
 }
 
 BEHAVIOUR("pods/standards/warn-of-templates") {
-  NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kSecurity);
   t.Must(LabelNamespace(t, {{"enforce", "baseline"}}), "label the namespace");
   t.Eventually("a privileged pod is refused", [&] { return IsRefused(t, Privileged("p")); });
@@ -144,7 +141,6 @@ BEHAVIOUR("pods/standards/warn-of-templates") {
 }
 
 BEHAVIOUR("pods/standards/can-warn-only") {
-  NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kSecurity);
   t.Cite("902761838d");
   t.Must(LabelNamespace(t, WithLatestVersion(t, "warn", "baseline")), "label the namespace");
@@ -167,7 +163,6 @@ BEHAVIOUR("pods/standards/have-known-levels-and-versions") {
 }
 
 BEHAVIOUR("pods/standards/warn-of-existing-pods") {
-  NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kSecurity);
   const Value nowhere = Obj({{"no", "node"}});
   for (const char* name : {"b", "a"}) t.MustCreate(kPods, Privileged(name).With({"spec", "nodeSelector"}, nowhere));
@@ -189,7 +184,6 @@ BEHAVIOUR("pods/standards/warn-of-existing-pods") {
 }
 
 BEHAVIOUR("pods/standards/judge-changes-of-images") {
-  NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kSecurity);
   t.MustCreate(kPods, Privileged("p").With({"spec", "nodeSelector"}, Obj({{"no", "node"}})));
   t.Must(LabelNamespace(t, {{"enforce", "baseline"}}), "label the namespace");

@@ -141,14 +141,17 @@ BEHAVIOUR("services/slices/can-publish-unready-pods") {
 }
 
 BEHAVIOUR("services/slices/can-publish-ending-pods") {
-  // An injected container that exits on SIGTERM makes a terminating pod unready at once.
-  if (!InjectedSidecars().ordinary.empty()) NeedNoSidecars(t);
   t.KeepContainersAlive();
   t.MustCreate(kServices, Service("s", Web()).With({"spec", "publishNotReadyAddresses"}, true));
   t.MustCreate(kPods, Pod("p", Web(), {"stubborn"}));
   AwaitEndpoint(t, "p", {true, true, false}, "the pod is ready and serving");
   t.MustDelete(kPods, "p", {.grace_period_seconds = 60});
-  AwaitEndpoint(t, "p", {true, true, true}, "it is terminating and ready");
+  // An injected container that exits on SIGTERM ends the pod's readiness, so the endpoint need not be serving.
+  t.Eventually("it is terminating and ready", [&] {
+    const Value conditions = EndpointOf(t, "s", "p")["conditions"];
+    return conditions["ready"].AsBool() && conditions["terminating"].AsBool() &&
+           (conditions["serving"].AsBool() || !InjectedSidecars().ordinary.empty());
+  });
   t.MustDelete(kPods, "p", {.grace_period_seconds = 0});
 }
 

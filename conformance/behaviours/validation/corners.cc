@@ -46,7 +46,6 @@ Exchange CreateDry(Context& t, const client::Resource& resource, const Value& ob
 }  // namespace
 
 BEHAVIOUR("validation/pods/qos-class-is-immutable") {
-  t.LeaveAlone(PodAspect::kCpu);
   t.MustCreate(kPods, Pod("p").With({"spec", "schedulerName"}, "none"));
   ExpectRefused(t, Changed{kPods, "p", "status"},
                 {{"another class", Json(R"({"status": {"qosClass": "Guaranteed"}})"), "status.qosClass"}});

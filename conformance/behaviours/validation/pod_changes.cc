@@ -83,7 +83,6 @@ BEHAVIOUR("validation/pods/ephemeral-containers") {
 }
 
 BEHAVIOUR("validation/pods/status") {
-  t.LeaveAlone(PodAspect::kCpu);
   MakeWaiting(t, "p", R"({"restartPolicy": "Never"})");
   const Changed pod{kPods, "p", "status"};
   constexpr char kState[] = R"("containerStatuses": [{"name": "c", "ready": false, "restartCount": 0, "image": "b",

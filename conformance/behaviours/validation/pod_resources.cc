@@ -1,5 +1,6 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/validation/pods.h"
+#include "conformance/guest/sidecars.h"
 
 namespace kp::conformance {
 
@@ -97,11 +98,12 @@ BEHAVIOUR("validation/pods/resource-claims") {
 }
 
 BEHAVIOUR("validation/pods/resources-of-the-pod") {
-  NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kResources);
   t.Cite("2e691416de");
+  // The requests of an injected container count too.
+  const std::string sum = InjectedSidecars().have_requests ? "2" : "500m";
   ExpectAccepted(t, kPods,
-                 {{"as much as its containers", Together(R"("requests": {"cpu": "500m"})")},
+                 {{"as much as its containers", Together(In(R"("requests": {"cpu": "%"})", sum))},
                   {"as much as they may use", Together(R"("limits": {"cpu": "2", "memory": "1Gi"})")}});
   ExpectRefused(
       t, kPods,
