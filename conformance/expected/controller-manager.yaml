@@ -52,7 +52,7 @@
   link: https://github.com/kubernetes/kubernetes/issues/64023
 - id: apps/replicaset/counts-a-pod-as-available-on-time
   target: "1.29-1.33"
-  seen: "1.30.3 unless the controller is more than five seconds late"
+  seen: "1.30.3, 1.32.3 and 1.33.4 unless the controller is more than five seconds late"
   assertion: "expected: the pod is available last seen: * status.readyReplicas: 1"
   reason: "the controller waits for the whole of minReadySeconds again"
   link: https://github.com/kubernetes/kubernetes/pull/132121
@@ -162,7 +162,7 @@
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/podautoscaler/horizontal.go
 - id: autoscaling/replicas/reach-the-maximum-for-a-huge-average
   target: "1.29-1.33"
-  seen: "1.30.3 and 1.32.3 on amd64"
+  seen: "1.30.3, 1.32.3 and 1.33.4 on amd64"
   assertion: "expected: it is to have 2 replicas last seen: * spec.replicas: 1"
   reason: "the replica count overflows, and the workload is scaled to its minimum"
   link: https://github.com/kubernetes/kubernetes/pull/127050

@@ -8,7 +8,7 @@
 # A target below that names a whole series includes patch releases that may have a backport of the fix.
 - id: scheduling/fit/minds-the-host-ports-of-sidecars
   target: "1.29-1.33"
-  seen: "1.30.3, 1.32.3"
+  seen: "1.30.3, 1.32.3, 1.33.4"
   assertion: "expected: late is unschedulable: * last seen: Pod late: Pending on *"
   reason: "the host ports of sidecars are ignored"
   link: https://github.com/kubernetes/kubernetes/issues/132037
