@@ -3,7 +3,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "conformance/case_schema.h"
+#include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 
 namespace kp::conformance {
@@ -51,6 +54,16 @@ TEST(ParseCases, RefusesAConditionThatYamlReadsAsAMapping) {
 TEST(ParseCases, AcceptsTheRightTypesAndExpressionsInTheirPlace) {
   EXPECT_EQ(ErrorsOfCase("steps: [{get: Pod/a, status: 403, expect: ['true'], wait: true, stays: 3s}]"), "");
   EXPECT_EQ(ErrorsOfCase("steps: [{get: Pod/a, each: [403], status: '${item}'}]"), "");
+}
+
+// Without the tolerations of --pod-patch, a pod cannot run in a tainted node pool.
+TEST(BuiltinCases, LeaveSchedulingAloneOnlyIfTheirPodsCanStillRun) {
+  for (const auto& [id, test] : BuiltinCases().by_id) {
+    const auto needs = [&](const char* name) { return std::ranges::contains(test["needs"].items(), api::Value(name)); };
+    if (!std::ranges::contains(test["leaveAlone"].items(), api::Value("scheduling"))) continue;
+    if (needs("disruption") || needs("alone") || !(needs("nodes") || needs("real-containers"))) continue;
+    EXPECT_THAT(api::ToJson(test), HasSubstr("tolerations")) << id;
+  }
 }
 
 TEST(ExpectationTypeErrors, NamesAnExpressionWhoseValueHasTheWrongType) {

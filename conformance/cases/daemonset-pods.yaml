@@ -5,7 +5,7 @@
   leaveAlone: [scheduling]
   steps:
     - create: DaemonSet/a
-      with: {spec.template.spec: {schedulerName: nobody, nodeSelector: {}, tolerations: [{key: kubeproof.test/mine, operator: Exists}]}}
+      with: {spec.template.spec: {schedulerName: nobody, nodeSelector: {}, tolerations: [{effect: NoSchedule, operator: Exists}]}}
     - {list: Node, save: nodes}
     - list: Pod
       wait: true
@@ -13,7 +13,7 @@
       expect:
         - size(self.items) > 0
         - >-
-          nodes.items.filter(n, !has(n.spec.taints)).all(n, self.items.exists_one(p,
+          nodes.items.filter(n, n.spec.?taints.orValue([]).all(t, t.effect != 'NoExecute')).all(n, self.items.exists_one(p,
           p.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchFields[0].values ==
           [n.metadata.name]))
       cites: "53426a238c c8c411aca2"

@@ -166,7 +166,6 @@
 - id: documented/node-enforcement/unknown-runtime
   then: A pod whose RuntimeClass names a handler that its node does not have is not started.
   needs: [real-containers]
-  leaveAlone: [scheduling]
   steps:
     - {create: "RuntimeClass/${own}", from: {handler: no-such-handler}}
     - {create: Pod/a, wait: true, with: {spec.runtimeClassName: "${own}"}}
@@ -179,7 +178,6 @@
 - id: documented/node-enforcement/node-name-and-selectors
   then: The kubelet rejects a pod that names its node if the pod's node selector does not match.
   needs: [nodes]
-  leaveAlone: [scheduling]
   contradicts: "6dbfe4c572"
   correction: >-
     nodeName bypasses the scheduler, and thereby the affinity between pods. The kubelet still checks the node selector and the required

@@ -243,7 +243,6 @@
 - id: documented/node-machines/runtime-handlers
   then: A RuntimeClass runs its pods if the node lists its handler, and does not if the node lacks that handler.
   needs: [real-containers]
-  leaveAlone: [scheduling]
   steps:
     - *host
     - let: {names: "${node.status.?runtimeHandlers.orValue([]).map(h, h.?name.orValue(''))}"}
@@ -264,7 +263,7 @@
   then: The overhead of a RuntimeClass counts for quotas, for scheduling, and in the control group of the pod.
   needs: [real-containers]
   bundled: has no container_spec metrics for the control groups of pods at /metrics/cadvisor
-  leaveAlone: [resources, scheduling]
+  leaveAlone: [resources]
   steps:
     - *host
     - let: {names: "${node.status.?runtimeHandlers.orValue([]).map(h, h.?name.orValue(''))}"}

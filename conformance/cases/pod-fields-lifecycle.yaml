@@ -273,6 +273,10 @@
       wait: 120s
       expect: self.status.initContainerStatuses.exists(s, s.name == 'exits' && s.restartCount > 1)
       cites: "48956c5cc7"
+    - note: a kubelet waits for a sidecar in its back-off (pods/sidecar/holds-no-restart-back)
+      exec: Pod/a
+      run: [write, /v/exit, stay]
+    - {get: Pod/a, wait: 120s, has: {status.initContainerStatuses.exits.state.running: {}}}
     - {exec: Pod/a, run: [write, /v/go, go]}
     - get: Pod/a
       wait: 120s

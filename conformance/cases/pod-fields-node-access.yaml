@@ -39,7 +39,6 @@
 - id: documented/pod-fields-node-access/runtime-class
   then: A pod needs the RuntimeClass that it names, and does not start if the node lacks the handler of that class.
   needs: [real-containers]
-  leaveAlone: [scheduling]
   steps:
     - {create: Pod/a, dry: true, with: &class {spec.runtimeClassName: "${own}"}, status: 403, cites: "ca5de3c6b4"}
     - {create: "RuntimeClass/${own}", with: {handler: "${own}"}}

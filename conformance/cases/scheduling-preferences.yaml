@@ -149,7 +149,6 @@
 - id: documented/scheduling-preferences/victim-is-killed
   then: A victim of preemption that ignores SIGTERM is killed when its grace period ends.
   needs: [real-containers]
-  leaveAlone: [scheduling]
   steps:
     - note: both priorities are negative, so nobody else is preempted
       each: [1, 2]

@@ -81,7 +81,7 @@
 - id: documented/workload-recovery/shared-volume
   then: A new pod of a StatefulSet finds its volume again, and a user who may only create pods can read and change what is in it.
   needs: [real-containers]
-  leaveAlone: [security, scheduling]
+  leaveAlone: [security]
   steps:
     - {create: Pod/guide}
     - {get: Pod/guide, wait: 60s, has: {status.phase: Running}, save: guide}
