@@ -16,6 +16,8 @@ from harness import cases, releases  # noqa: E402
 from harness.lab import kubeadm_cluster  # noqa: E402
 from harness.peers import Missing  # noqa: E402
 from harness.script import argument_parser, not_run  # noqa: E402
+from policies import conform_flags  # noqa: E402
+from setups import PLAIN  # noqa: E402
 
 PEERS = ("micromamba", "go", "containerd", "runc", "conntrack", "iptables", "busybox", "ip", "cc",
          "/usr/lib/cni/bridge")
@@ -23,7 +25,7 @@ SHARDS = 4
 
 
 def passes(lab, program, out, shard):
-    code = lab.conform(program, f"--out={out}", f"--shard={shard}/{SHARDS}")
+    code = lab.conform(program, f"--out={out}", f"--shard={shard}/{SHARDS}", *conform_flags(lab.directory, PLAIN))
     assert code == 0, f"the healthy cluster did not pass: exit code {code}"
     results = json.loads(Path(out, "results.json").read_text(encoding="utf-8"))["results"]
     passed = [result["id"] for result in results if result["outcome"] == "pass"]
