@@ -4,6 +4,7 @@
 
 #include "conformance/context_truce.h"
 #include "conformance/guest/footprint.h"
+#include "conformance/guest/obstacles.h"
 #include "conformance/guest/pod_writes.h"
 #include "conformance/guest/reaction_times.h"
 #include "conformance/guest/refusal.h"
@@ -182,6 +183,10 @@ Context::ApiResult Context::CreateAt(const ObjectRef& ref, const Value& object, 
     ++calls;
     client().Create(ref, body, options, std::move(done));
   });
+  if (!mark_.empty() && !identity_client_ && !result.ok() &&
+      LacksPermissionToBind(cluster_, ref, body, result.error())) {
+    NotApplicable(MissingPermission(" cannot bind a role that does not exist"));
+  }
   if (!mark_.empty() && ref.subresource.empty()) {
     const std::string refusal = result.ok() ? "" : result.error().message();
     creations_.push_back({ref.resource, body, result.ok() ? *result : Value(), refusal, options.dry_run});

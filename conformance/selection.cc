@@ -63,6 +63,22 @@ Status CheckNames(const Catalogue& catalogue, const Selection& selection) {
   return Status::Ok();
 }
 
+// Each choice narrows the selection, but a user who names a behaviour expects it to run.
+Status CheckNamesAreInAreas(const Catalogue& catalogue, const Selection& selection) {
+  if (selection.areas.empty()) return Status::Ok();
+  for (const std::vector<std::string>& names : {selection.ids, selection.focus}) {
+    for (const std::string& name : names) {
+      const auto is_named = [&](const auto& entry) { return MatchesAnywhere(name, entry.first); };
+      const auto runs = [&](const auto& each) {
+        return is_named(each) && Contains(selection.areas, each.second.area());
+      };
+      if (std::ranges::any_of(catalogue.entries, runs) || std::ranges::none_of(catalogue.entries, is_named)) continue;
+      return {Code::kInvalidArgument, "'" + name + "' is not in the area " + Join(selection.areas, " or ")};
+    }
+  }
+  return Status::Ok();
+}
+
 }  // namespace
 
 bool HasBasis(const Entry& entry, const std::vector<std::string>& names) {
@@ -106,6 +122,7 @@ Result<std::vector<const Entry*>> Select(const Catalogue& catalogue, const Selec
     return Status(Code::kInvalidArgument, "behaviour '" + id + "' is retired: " + retired->second);
   }
   if (chosen.empty()) return Status(Code::kInvalidArgument, "no behaviour is selected");
+  if (Status named = CheckNamesAreInAreas(catalogue, selection); !named.ok()) return named;
   // Dealt like cards, so that a slow area is spread over all shards. A shard may get none.
   std::vector<const Entry*> dealt;
   for (size_t i = static_cast<size_t>(selection.shard.index) - 1; i < chosen.size();

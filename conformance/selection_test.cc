@@ -44,6 +44,13 @@ TEST(Selection, EachChoiceNarrows) {
   EXPECT_THAT(Ids({.rerun = std::set<std::string>{"apps/deployment/rolls"}}), ElementsAre("apps/deployment/rolls"));
 }
 
+TEST(Selection, RefusesANameThatItsAreasWouldDrop) {
+  EXPECT_THAT(Ids({.focus = {"replica", "phase"}, .areas = {"apps"}}), ElementsAre("'phase' is not in the area apps"));
+  EXPECT_THAT(Ids({.ids = {"apps/deployment/rolls", "pods/phase/runs"}, .areas = {"apps"}}),
+              ElementsAre("'pods/phase/runs' is not in the area apps"));
+  EXPECT_THAT(Ids({.focus = {"*s/*/r"}, .areas = {"apps"}}), ElementsAre("apps/deployment/rolls"));
+}
+
 TEST(Selection, DocumentationIncludesTheApiReference) {
   EXPECT_THAT(Ids({.bases = {"documentation"}}), ElementsAre("apps/deployment/rolls", "apps/replicaset/adopts"));
   EXPECT_THAT(Ids({.bases = {"api-reference"}}), ElementsAre("apps/replicaset/adopts"));

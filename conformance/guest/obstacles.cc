@@ -6,6 +6,7 @@
 #include "conformance/guest/collected_pods.h"
 #include "conformance/guest/component_settings.h"
 #include "conformance/guest/direct_call.h"
+#include "conformance/guest/refusal.h"
 #include "conformance/guest/sidecars.h"
 #include "conformance/test_image.h"
 #include "reference/api/quantity.h"
@@ -85,7 +86,25 @@ bool RedirectsTraffic(const Value& container) {
          std::ranges::contains(container.At({"securityContext", "capabilities", "add"}).items(), Value("NET_ADMIN"));
 }
 
+// False if the user may not list the configurations.
+bool IsDenialOfValidatingWebhook(Context& t, std::string_view message) {
+  const auto has_denied = [&](const char* resource) {
+    const Value list = ReadDirectly(t.cluster(), std::string("/apis/admissionregistration.k8s.io/v1/") + resource);
+    return std::ranges::any_of(list["items"].items(), [&](const Value& configuration) {
+      return std::ranges::any_of(configuration["webhooks"].items(), [&](const Value& webhook) {
+        return message.find("webhook " + Quote(webhook["name"].AsString()) + " denied") != std::string_view::npos;
+      });
+    });
+  };
+  return has_denied("validatingwebhookconfigurations") && !has_denied("mutatingwebhookconfigurations");
+}
+
 }  // namespace
+
+bool IsRejectionAfterValidation(Context& t, const TestEnd& end) {
+  return end.kind == TestEnd::Kind::kInapplicable &&
+         (IsRefusalAfterValidation(end.message) || IsDenialOfValidatingWebhook(t, end.message));
+}
 
 // text of: the events of Kubernetes
 std::string ObstacleInEvents(std::string_view id, const TestEnd& failure, const std::vector<Value>& events,
@@ -172,6 +191,20 @@ std::optional<reports::Lack> SuspectedCause(Context& t, const TestEnd& failure) 
     return Lack(kAccident, pod, "terminated-pod-gc-threshold");
   if (!MayBeOfMesh(t.id(), injected, pods)) return std::nullopt;
   return reports::Inferred("service-mesh", "an injected proxy redirects the traffic of the test's pods");
+}
+
+bool LacksPermissionToBind(fixtures::Cluster& cluster, const client::ObjectRef& ref, const Value& binding,
+                           const api::ApiStatus& error) {
+  if (error.code() != 404 || !binding.Has("roleRef")) return false;
+  const Value& role = binding["roleRef"];
+  const Value request = api::Obj({{"verb", "bind"},
+                                  {"group", ref.resource.group},
+                                  {"resource", Lower(role["kind"].AsString()) + "s"},
+                                  {"name", role["name"]},
+                                  {"namespace", ref.ns}});
+  const auto review = CallDirectly(cluster, {"POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
+                                             Value().With({"spec", "resourceAttributes"}, request)});
+  return review.ok() && !(*review)["status"]["allowed"].AsBool();
 }
 
 }  // namespace kp::conformance

@@ -27,4 +27,13 @@ std::string ObstacleOfPods(std::string_view id, const std::vector<api::Value>& p
 std::string UnreadySidecar(const std::set<std::string>& injected, const std::vector<api::Value>& pods);
 bool MayBeOfMesh(std::string_view id, const std::set<std::string>& injected, const std::vector<api::Value>& pods);
 
+// Whether a policy has ended the test by refusing an object that the API server had already found valid. A test that
+// expects the object to be invalid has then found a bug.
+bool IsRejectionAfterValidation(Context& t, const TestEnd& end);
+
+// Whether `error` is the answer to a user who binds a missing role without the verb bind. The API server then has to
+// read the role's rules, and answers 404.
+bool LacksPermissionToBind(fixtures::Cluster& cluster, const client::ObjectRef& ref, const api::Value& binding,
+                           const api::ApiStatus& error);
+
 }  // namespace kp::conformance

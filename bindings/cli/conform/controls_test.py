@@ -37,6 +37,13 @@ class Controls(unittest.TestCase):
                            "applyConfiguration": {"expression": STORAGE_REQUEST % resource}}]}})
         self.api.call(ADMISSION + "mutatingadmissionpolicybindings", {**head, "spec": {"policyName": "request"}})
 
+    def deny(self, matched, unless):
+        head = {"metadata": {"name": "company"}}
+        self.api.call(ADMISSION + "validatingadmissionpolicies",
+                      {**head, "spec": {"matchConstraints": matched, "validations": [{"expression": unless}]}})
+        self.api.call(ADMISSION + "validatingadmissionpolicybindings",
+                      {**head, "spec": {"policyName": "company", "validationActions": ["Deny"]}})
+
     def conform(self, ids, *flags, code):
         """Returns the results by ID, and what was printed."""
         home = Path(self.cluster.home)
@@ -67,6 +74,12 @@ class Controls(unittest.TestCase):
             self.request_in_every_pod("ephemeral-storage")
             self.conform(["validation/pods/resources-of-the-pod"], code=code)
 
+    def test_a_policy_that_refuses_an_invalid_pod_hides_no_bug_of_validation(self):
+        for mutant, code in ("", 0), ("pod-privileges-contradict", 1):
+            self.start(mutant)
+            self.deny(rule("", "pods"), "object.spec.containers.all(c, !c.?securityContext.?privileged.orValue(false))")
+            self.conform(["validation/pods/security"], code=code)
+
     def test_a_failure_that_the_control_reproduces_is_set_aside(self):
         behaviour = "pods/resources/class-of-service"
         self.start()
@@ -89,12 +102,7 @@ class Controls(unittest.TestCase):
 
     def test_an_area_whose_tests_a_policy_refuses_has_no_verdict(self):
         self.start()
-        head = {"metadata": {"name": "typo"}}
-        self.api.call(ADMISSION + "validatingadmissionpolicies", {**head, "spec": {
-            "matchConstraints": rule("apps", "deployments", "statefulsets"),
-            "validations": [{"expression": "object.metadata.lables.size() >= 0"}]}})
-        self.api.call(ADMISSION + "validatingadmissionpolicybindings",
-                      {**head, "spec": {"policyName": "typo", "validationActions": ["Deny"]}})
+        self.deny(rule("apps", "deployments", "statefulsets"), "object.metadata.lables.size() >= 0")
         ids = ["apps/deployment/defaults", "apps/statefulset/identifies-its-pods-by-name",
                "apps/replicaset/replaces-a-deleted-pod", PLAIN]
         _, printed = self.conform(ids, code=4)

@@ -180,6 +180,7 @@ BEHAVIOUR("auth/rbac/takes-effect-and-is-revoked-at-once") {
 }
 
 BEHAVIOUR("auth/rbac/role-ref-never-changes") {
+  for (const char* name : {"one", "two"}) t.MustCreate(kRoles, Role("Role", name, Arr({})));
   t.MustCreate(kRoleBindings, Binding("RoleBinding", "b", "Role", "one", Arr({UserSubject("x")})));
   Value other = Binding("RoleBinding", "b", "Role", "two", Arr({UserSubject("x")}));
   t.Cite("d0c0304854");

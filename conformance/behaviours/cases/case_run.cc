@@ -7,6 +7,7 @@
 #include "conformance/behaviours/objects.h"
 #include "conformance/case_schema.h"
 #include "conformance/cases.h"
+#include "conformance/guest/obstacles.h"
 #include "conformance/selection.h"
 #include "conformance/test_image.h"
 #include "reference/api/codecs/json.h"
@@ -201,9 +202,19 @@ class CaseRun {
     return *result;
   }
 
+  // The object counts as accepted if only a policy of the cluster refuses it.
+  Context::ApiResult Validate(const Value& step) {
+    try {
+      return Act(step);
+    } catch (const TestEnd& end) {
+      if (!IsRejectionAfterValidation(t_, end)) throw;
+      return Value::EmptyObject();
+    }
+  }
+
   // Returns what is wrong, or "".
   std::string Try(const Value& step, const Value& has) {
-    const Context::ApiResult result = Act(step);
+    const Context::ApiResult result = step.Has("invalid") ? Validate(step) : Act(step);
     if (std::string wrong = WrongOutcome(step, result); !wrong.empty()) return wrong;
     const Value self = result.ok() ? WithOwnPhase(*result) : result.error().ToValue();
     variables_.Set("self", self);

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "conformance/behaviours/exchange.h"
-#include "conformance/guest/direct_call.h"
+#include "conformance/guest/obstacles.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/guest/served_release.h"
 #include "reference/api/codecs/json.h"
@@ -34,25 +34,6 @@ void FailWith(Context& t, const std::string& complaints) {
   if (!complaints.empty()) t.Fail(complaints);
 }
 
-// False if the user may not list the configurations.
-bool IsDenialOfValidatingWebhook(Context& t, std::string_view message) {
-  const auto has_denied = [&](const char* resource) {
-    const Value list = ReadDirectly(t.cluster(), std::string("/apis/admissionregistration.k8s.io/v1/") + resource);
-    return std::ranges::any_of(list["items"].items(), [&](const Value& configuration) {
-      return std::ranges::any_of(configuration["webhooks"].items(), [&](const Value& webhook) {
-        return message.find("webhook " + Quote(webhook["name"].AsString()) + " denied") != std::string_view::npos;
-      });
-    });
-  };
-  return has_denied("validatingwebhookconfigurations") && !has_denied("mutatingwebhookconfigurations");
-}
-
-// The API server validates an object before validating webhooks see it.
-bool IsRejectionAfterValidation(Context& t, const TestEnd& end) {
-  return end.kind == TestEnd::Kind::kInapplicable &&
-         (IsRefusalAfterValidation(end.message) || IsDenialOfValidatingWebhook(t, end.message));
-}
-
 // `send` tries one object.
 template <typename Send>
 void ExpectAllAccepted(Context& t, const std::vector<GoodObject>& objects, Send&& send) {
@@ -75,7 +56,13 @@ void ExpectAllRefused(Context& t, const std::vector<BadObject>& objects, Send&& 
   std::string complaints;
   for (const BadObject& bad : objects) {
     if (!IsSince(t, bad.since)) continue;
-    const std::string complaint = Complaint(send(bad.object), bad);
+    std::string complaint = "accepted";
+    try {
+      complaint = Complaint(send(bad.object), bad);
+    } catch (const TestEnd& end) {
+      if (!IsRejectionAfterValidation(t, end)) throw;
+      t.Step("validation has accepted the object, but " + end.message);
+    }
     if (!complaint.empty()) complaints += "\n  " + std::string(bad.what) + ": " + complaint;
   }
   FailWith(t, complaints.empty() ? "" : "must be refused:" + complaints);
