@@ -374,8 +374,10 @@
 
 - id: documented/admission-policy-fields/omitted-selectors-and-parameters
   then: A binding without selectors matches any object, and its action for missing parameters decides about the request.
+  needs: [fast-time] # The API server discovers a new kind of parameters within 30 seconds.
   steps:
-    - {<<: *validating, dry: false, with: {spec.paramKind: {apiVersion: v1, kind: ConfigMap}}, steps: [{status: 200}]}
+    - {create: CustomResourceDefinition}
+    - {<<: *validating, dry: false, with: {spec.paramKind: {apiVersion: "${own}.example.com/v1", kind: Thing}}, steps: [{status: 200}]}
     - create: ValidatingAdmissionPolicyBinding/${own}
       from: {spec: {policyName: "${own}", validationActions: [Deny], matchResources: {resourceRules: [*rule]}}}
       with: {spec.paramRef: {name: none, namespace: "${ns}", parameterNotFoundAction: Deny}}
@@ -383,8 +385,9 @@
       create: ConfigMap/a
       dry: true
       with: {metadata.labels: "${item}"}
-      wait: true
+      wait: 90s
       status: 422
+      expect: self.message.contains('no params found')
       cites: "c01d48171f 9b6b04ab05 dd3912b2dd"
     - {update: "ValidatingAdmissionPolicyBinding/${own}", with: {spec.paramRef.parameterNotFoundAction: Allow}}
     - {create: ConfigMap/a, dry: true, wait: true, status: 200, cites: "c01d48171f"}

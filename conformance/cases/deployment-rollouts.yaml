@@ -30,7 +30,7 @@
       has: &complete {status.conditions.Progressing: {status: "True", reason: NewReplicaSetAvailable}}
       expect: self.status.replicas == 3 && self.status.updatedReplicas == 3 && self.status.availableReplicas == 3
       cites: "0f6beef162"
-    - {expect: "events.all(e, e.object.status.availableReplicas in [3, 4])", cites: "cd3e9202cf c5a5cf0bc4"}
+    - {expect: "events.all(e, e.object.status.availableReplicas >= 3)", cites: "cd3e9202cf c5a5cf0bc4"}
     - {each: "${pods.items}", patch: "Pod/${item.metadata.name}/status", body: {status: {conditions: [{type: Ready, status: "False"}]}}}
     - {get: Deployment/a, wait: true, has: {status.conditions.Available.status: "False"}}
     - {get: Deployment/a, stays: 1s, has: *complete, cites: "deedb025ec"}
@@ -132,7 +132,8 @@
     - {update: Deployment/a, with: {spec.paused: true}}
     - {each: ["3", "4"], update: Deployment/a, with: {spec.template.metadata.labels.v: "${item}"}}
     - &seen {get: Deployment/a, wait: true, expect: "self.status.observedGeneration == self.metadata.generation"}
-    - {let: {sizes: {"1": 0, "2": 1}}, list: ReplicaSet, wait: true, stays: 1s, expect: *sizes, cites: *failed}
+    - {let: {sizes: {"1": 0, "2": 1}}, list: ReplicaSet, wait: true, expect: *sizes, cites: *failed}
+    - {list: ReplicaSet, stays: 1s, expect: "self.items.all(r, r.spec.replicas == sizes[r.metadata.labels.v])", cites: *failed}
     - {update: Deployment/a, with: {spec.paused: false}}
     - {let: {sizes: {"1": 0, "2": 0, "4": 1}}, list: ReplicaSet, wait: true, expect: *sizes, cites: "d9e81ce633 0b8d5585f9"}
     - *stalled

@@ -104,7 +104,8 @@
             - {each: *g, cites: "94064f5fd6"}
             - {each: *h, cites: "67d6751e22"}
             - {each: *f, cites: "94064f5fd6 67d6751e22"}
-            - {each: [{restartPolicy: Always}, {restartPolicy: OnFailure}, {restartPolicy: Never}], cites: "8f73a378f0"}
+            # 1.34 drops the field instead, because its gate ContainerRestartRules is off.
+            - {if: release != 34, each: [{restartPolicy: Always}, {restartPolicy: OnFailure}, {restartPolicy: Never}], cites: "8f73a378f0"}
             - if: release >= 35
               each: [{restartPolicyRules: [&rule {action: Restart, exitCodes: {operator: In, values: [1]}}]}]
               cites: "33ba647357"

@@ -492,6 +492,9 @@
 
 - id: documented/validating-policies/native-parameters
   then: A ConfigMap can be the parameter of a policy.
+  # Once its binding is deleted, the API server finds no new ConfigMap as a parameter until it restarts.
+  # See https://github.com/kubernetes/kubernetes/pull/141015.
+  needs: [alone]
   steps:
     - {create: ConfigMap/parameter, with: {data.a: good}}
     - <<: *denying

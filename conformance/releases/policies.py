@@ -104,7 +104,8 @@ def policies(lab: Lab, setup: Setup) -> Iterator[None]:
 
 def declarations(setup: Setup) -> list[Object]:
     """The settings that look like bugs. The network of the lab does not enforce NetworkPolicies."""
-    settings = ["no-network-policies", *SETTINGS_OF_FLAGS[setup.flags]]
+    # A scheduler that starts while the API server is down uses the older API of Events.
+    settings = ["no-network-policies", "scheduler/events-api", *SETTINGS_OF_FLAGS[setup.flags]]
     settings += ["default-priority-class"] * setup.priority
     settings += ["mutating-admission"] * (setup.sidecar != "none" or setup.added == "quotas")
     return [{"finding": "setting", "object": name, "reason": "it is part of the setup"} for name in settings]
