@@ -321,7 +321,7 @@ class Trial {
   static Result<std::string> SaveCopy(const std::string& folder, const std::string& name,
                                       const api::Value& experiment) {
     const std::string exact = std::string(kReportComment) + api::ToYaml(experiment);
-    const std::string shown = Redacted(std::string(kReportComment) + api::ToYaml(WithoutSettings(experiment)));
+    const std::string shown = Redacted(std::string(kReportComment) + api::ToYaml(PublicExperiment(experiment)));
     if (Status written = WriteReportFile(folder + "/" + name, shown); !written.ok()) return written;
     if (shown == exact) return folder + "/" + name;
     Result<std::string> saved = PrivateText(exact).Save(name);

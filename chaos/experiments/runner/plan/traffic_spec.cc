@@ -101,8 +101,8 @@ Result<std::map<std::string, std::string>> HeadersFromVariables(const std::map<s
   for (const auto& [name, variable] : variables) {
     const std::string value = read ? read(variable) : "";
     if (value.empty() || value.find_first_of("\r\n") != std::string::npos) {
-      return Status(Code::kFailedPrecondition,
-                    "the header " + name + " needs one line in the environment variable " + variable);
+      // The variable is not named, because a user may have written the header's value in its place.
+      return Status(Code::kFailedPrecondition, "the header " + name + " needs one line in its environment variable");
     }
     headers[name] = value;
   }
