@@ -165,6 +165,11 @@ class Inputs(Case):
         self.expect(0, "history", "check", "results.json", "--format=jsonl", "--model=register", "--out=.")
         self.assertEqual((self.directory / "results.json.original").read_text(), HISTORY)
 
+    def test_a_drawing_does_not_replace_its_history(self) -> None:
+        for flag in "--html", "--svg":
+            self.assertIn("would replace the history", self.expect(2, *CHECK, f"{flag}=./history.jsonl"))
+        self.assertEqual((self.directory / "history.jsonl").read_text(), HISTORY)
+
     def test_a_failed_hunt_is_kept_if_it_cannot_be_resumed(self) -> None:
         self.expect(1, *HUNT, BUG_OF_STORE)
         self.expect(2, *HUNT, "--resume")

@@ -4,12 +4,25 @@
 #include <cmath>
 
 #include "properties/history/edn.h"
+#include "reference/base/strings.h"
 
 namespace kp::history {
 
 namespace {
 
 constexpr int64_t kFirstName = kComponent - 1;  // and down, until all numbers are known
+
+// Events may have any further fields. One that stands for an optional field would be lost, and change the verdict.
+std::string_view MisspelledField(const api::Value& event) {
+  for (const api::Member& member : event.members()) {
+    const std::string_view name = member.key.text();
+    if (name.empty() || name == "type" || !std::string_view("kKtT").contains(name[0])) continue;
+    const std::string lower = Lower(name);
+    const bool is_time = lower == "t" || lower == "ts" || (lower.starts_with("time") && !lower.contains("out"));
+    if (((lower == "k" || lower == "key") && !event.Has("key")) || (is_time && !event.Has("time"))) return name;
+  }
+  return {};
+}
 
 // Whole numbers from 2^63 on, which were read as the nearest double: two of them may have become one.
 bool HasRounded(const api::Value& value) {
@@ -79,6 +92,9 @@ Status EventReader::Take(api::Value map, size_t line) {
   const api::Value process_value = WithWholeNumbers(map["process"]);
   const std::optional<int64_t> process = ProcessOf(process_value);
   if (!process) return AtLine(line, "an event needs a \"process\": the client's name or number (0 or greater)");
+  if (const std::string_view field = MisspelledField(map); !field.empty()) {
+    return AtLine(line, "unknown field " + Quote(field) + "; events have \"key\" and \"time\"");
+  }
   if (HasRounded(map["value"]) || HasRounded(map["key"])) {
     return AtLine(line, "a number does not fit in a signed 64-bit integer: write it as a string");
   }

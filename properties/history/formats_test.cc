@@ -107,6 +107,17 @@ TEST(Formats, AnEventNeedsItsProcess) {
   }
 }
 
+TEST(Formats, AFieldThatStandsForTheKeyOrTheTimeIsRefused) {
+  const auto error = [](const std::string& fields) {
+    const std::string event = R"({"type":"invoke","f":"read","process":0,)" + fields + "}\n";
+    return ReadHistory(event, Format::kJsonl).status().message();
+  };
+  EXPECT_EQ(error(R"("Key":"a")"), R"(line 1: unknown field "Key"; events have "key" and "time")");
+  EXPECT_NE(error(R"("timestamp":1)"), "");
+  EXPECT_EQ(error(R"("timestamp":1,"time":1)"), "");
+  EXPECT_EQ(error(R"("timeout":1,"trace":"a")"), "");
+}
+
 TEST(Formats, SayWhatIsNoHistory) {
   auto error = [](const std::string& text) { return ReadHistory(text, GuessFormat(text)).status().message(); };
   EXPECT_EQ(error("\x1f\x8b\x08"), "it is compressed; unpack it first");

@@ -1,6 +1,7 @@
 // kubeproof check HISTORY: whether a recorded history is as it should be, and if not, why.
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
 #include <map>
 #include <new>
 #include <optional>
@@ -351,6 +352,10 @@ int RunCheck(int argc, char** argv) {
   if (!flags.output.empty() && flags.output != "json") return Complain("check", "-o must be json", kUsage);
   if (flags.file.empty()) return Complain("check", "missing history file; see kubeproof history check -h", kUsage);
   if (Status mode = CheckModeOf(parser, flags); !mode.ok()) return Complain("check", mode.message(), kUsage);
+  for (const std::string& drawing : {flags.html, flags.svg}) {
+    if (std::error_code absent; std::filesystem::equivalent(drawing, flags.file, absent))
+      return Complain("check", "the drawing would replace the history " + flags.file, kUsage);
+  }
   if (!flags.convert.empty()) flags.out.clear();
   return RunWithin(std::move(flags));
 }

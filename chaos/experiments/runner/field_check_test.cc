@@ -61,6 +61,8 @@ TEST_F(FieldCheckTest, RefusesAComparisonThatCanNeverBeEqual) {
               HasSubstr(R"(phase is never "Faild")"));
   EXPECT_THAT(Errors(Parse(kPodsProbe, "!self.items.exists(p, p.status.?phase.orValue('') in ['Failed', 'Gone'])")),
               HasSubstr(R"(phase is never "Gone")"));
+  EXPECT_THAT(Errors(Parse(kDeploymentProbe, "self.status.conditions.all(c, c.status != 'false')")),
+              HasSubstr(R"(status is never "false")"));
   EXPECT_THAT(Errors(Parse(kDeploymentProbe, "self.status.conditions.all(c, c.status != false)")),
               HasSubstr("applied to '(string, bool)'"));
 }
@@ -70,7 +72,8 @@ TEST_F(FieldCheckTest, AcceptsSoundExpressions) {
        {"self.status.?unavailableReplicas.orValue(0) == 0", "self.metadata.labels.anything == 'a'",
         "self.status.?conditions.orValue([]).all(c, timestamp(c.lastUpdateTime) > timestamp('2020-01-01T00:00:00Z'))",
         "self.spec.strategy.rollingUpdate.maxSurge in [dyn(1), dyn('25%')]", "self.status.conditions != null",
-        "self.spec.strategy.?type.orValue('none') != 'none'", "size(self.status) > 0 && self.spec == before.spec",
+        "self.status.conditions.all(c, c.status != 'False')", "self.spec.strategy.?type.orValue('none') != 'none'",
+        "size(self.status) > 0 && self.spec == before.spec",
         "quantity(self.spec.template.spec.containers[0].resources.limits.cpu).isInteger()"}) {
     EXPECT_EQ(Errors(Parse(kDeploymentProbe, expect)), "") << expect;
   }

@@ -45,6 +45,9 @@ class IdleFieldSearch {
     if (fault_.node && text_.Has("size") && fault_.node->fault.size == 0 && fault_.node->size_percent == 0) {
       AddEmpty("size", "must be greater than 0");
     }
+    if (const auto lasts = ParseDuration(text_["for"].AsString()); lasts.ok() && *lasts == Duration(0)) {
+      AddEmpty("for", "must be greater than 0");
+    }
     if (fault_.node && text_.Has("peer") && IsBlank(text_["peer"])) AddEmpty("peer", kIsEmpty);
     if (text_["objects"].Has("container") && IsBlank(text_["objects"]["container"])) {
       AddEmpty("objects.container", kIsEmpty);
@@ -56,7 +59,9 @@ class IdleFieldSearch {
 
   void FindInSelection(const std::string& field, bool of_nodes) {
     const Value& selection = text_[field];
-    if (selection.Has("selector") && IsBlank(selection["selector"])) {
+    if (selection.Has("selector") && selection["selector"].is_null()) {
+      AddEmpty(field + ".selector", "has no value");
+    } else if (selection.Has("selector") && IsBlank(selection["selector"])) {
       Add(field + ".selector", "is empty, and selects everything: omit it if that is intended");
     }
     if (!of_nodes) return;

@@ -32,6 +32,8 @@ TEST(IdleFields, EmptyValuesAreRefusedEverywhere) {
        Cases{{"full-disk, objects: {}, folder: /data, size: 0", "size: must be greater than 0"},
              {"full-disk, objects: {}, folder: /data, size: 0Mi", "size: must be greater than 0"},
              {"cpu, objects: {}, size: '0'", "size: must be greater than 0"},
+             {"fail-pods, objects: {}, for: 0s", "for: must be greater than 0"},
+             {"delete-pods, objects: {selector: null}", "objects.selector: has no value"},
              {"partition, objects: {}, peer: ''", "peer: must not be empty"},
              {"kill, objects: {container: ''}", "objects.container: must not be empty"},
              {"delete-pods, objects: {namespace: ''}", "objects.namespace: must not be empty"}}) {

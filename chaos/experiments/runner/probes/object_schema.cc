@@ -137,6 +137,9 @@ class ExpressionCheck {
     const Value property = Dereferenced(access.schema["properties"][access.field], definitions_);
     std::vector<std::string> values;
     for (const Value& value : property["enum"].items()) values.push_back(value.str());
+    // The schemas of the built-in kinds describe these values only in prose.
+    if (values.empty() && access.field == "status" && access.schema["properties"].Has("lastTransitionTime"))
+      values = {"True", "False", "Unknown"};
     if (values.empty() || std::ranges::count(values, literal.literal.text()) > 0) return "";
     return access.field + " is never " + Quote(literal.literal.text()) + "; expected one of " + Join(values, ", ");
   }
