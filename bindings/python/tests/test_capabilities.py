@@ -31,3 +31,8 @@ def test_the_names_are_those_of_the_backends(sim: kp.Cluster) -> None:
     offered |= names_in("fixtures/control/controlled_cluster.cc", listed)
     offered |= names_in("bindings/python/core/clusters.cc", listed)
     assert set(kp.core.CAPABILITIES) == offered
+
+
+def test_local_processes_say_that_their_containers_are_simulated() -> None:
+    with kp.start(nodes=1, containers="simulated") as cluster:
+        assert cluster.has("simulated-runtime")
