@@ -128,6 +128,9 @@ def _install(cluster: Supervising, chart: Path, images: _Images, values: _Values
         file.flush()
         name = name or chart.resolve().name.removesuffix(".tgz").replace(".", "-").replace("_", "-").lower()
         words = [name, str(chart), "--values", str(values) if isinstance(values, (str, Path)) else file.name]
+        if cluster._consent:
+            cluster._consent.install(cluster.namespace, name,
+                                     lambda: cluster.helm("status", name, check=False).returncode == 0)
         if images:
             _provide(cluster, manifests(cluster.helm("template", *words).stdout), images, may_change=False)
         cluster.helm("upgrade", "--install", *words, f"--timeout={within:.0f}s", within=within + 30)

@@ -13,6 +13,7 @@ import _kubeproof
 from .access import groups_of
 from .base_workload import BaseWorkload
 from .claim import Claim
+from .consent import Consent
 from .core import Core
 from .default_config import DefaultConfig, kubeconfig_paths
 from .errors import TimedOut
@@ -274,7 +275,8 @@ def connect(kubeconfig: Union[str, Path, None] = None, *, context: str = "", ima
     Args:
         context: the default is the current context of the kubeconfig.
         image: the name under which the nodes can pull `kubeproof/testpod`; see `kubeproof image push`.
-        allow_disruptive: lets `cluster.faults` inject faults into this cluster.
+        allow_disruptive: lets `cluster.faults` inject faults into this cluster, and lets calls change or delete objects
+            that this process did not create. Without it, such a call raises `NoVerdict`.
 
     Raises:
         ValueError: the kubeconfig lacks the context, or refers to a file that cannot be read.
@@ -303,6 +305,8 @@ def connect_by(paths: list[Path], context: str, image: str, allow_disruptive: bo
         if len(files) != 1:
             raise ValueError("allow_disruptive needs a single kubeconfig file")
         cluster._faults = RemoteFaults(cluster, Path(files[0][0]).absolute(), context)
+    else:
+        cluster._consent = Consent(cluster.request, cluster._resources)
     return cluster
 
 

@@ -13,6 +13,7 @@ import _kubeproof
 
 from .access import Identity, attributes_of, denied_verb, is_allowed, preparing
 from .assertions import is_own_frame, place_of_caller
+from .consent import Consent, created
 from .core import Core
 from .denials import Denials, Question
 from .errors import ApiError, Error, Forbidden, ForcedPull, NotFound, NoVerdict, TimedOut
@@ -64,6 +65,7 @@ class Kube:
         if self._owner is self:
             self._sightings = Sightings()
             self._refusals = Refusals()
+            self._consent: Optional[Consent] = None  # of a user's cluster, unless disruption is allowed
             self._denials = Denials(cluster, self.request, self._list, self._resources, self._sightings)
             self._field_paths = FieldPaths(cluster, lambda path: self._request("GET", path, None, None,
                                                                                within=_SCHEMA_TIMEOUT))
@@ -349,12 +351,16 @@ class Kube:
 
         Backends: sim, process, remote
         """
-        return self._request(method, path, body, query, content_type=content_type)
+        def send(sent: Any, parameters: Optional[Mapping[str, Any]]) -> Any:
+            return self._request(method, path, sent, parameters, content_type=content_type)
+
+        consent = self._owner._consent
+        return consent.write(method, path, body, query or {}, send) if consent else send(body, query)
 
     def _request(self, method: str, path: str, body: Any, query: Optional[Mapping[str, Any]], *,
                  content_type: str = "application/json", within: Optional[float] = None) -> Any:
         given = {key: value for key, value in (query or {}).items() if value not in (None, "")}
-        target = path + ("?" + urlencode(given) if given else "")
+        target = path + (("&" if "?" in path else "?") + urlencode(given) if given else "")
         text = "" if body is None else json.dumps(body)
         self._owner._sightings.note_labels(body)
         is_of_secrets = "/secrets" in path and path.startswith("/api/v1/")
@@ -381,8 +387,11 @@ class Kube:
                 self._owner._refusals.note_write(parsed)
         if is_of_secrets and isinstance(parsed, dict) and parsed.get("kind") == "Secret":
             _kubeproof.hide_secrets(parsed, [])
-        self._cluster._note_write(method, path)
+        if "dryRun=" not in target:
+            self._cluster._note_write(method, path)
         if code == 201 and "dryRun=" not in target and isinstance(parsed, dict) and Object(parsed).uid:
+            if self._cluster.backend != "sim":
+                created.add(Object(parsed).uid)
             for observe in self._cluster._after_create:
                 observe(Object(parsed))
         return parsed

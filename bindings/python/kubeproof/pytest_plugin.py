@@ -54,7 +54,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption("--kubeproof-pod-patch", metavar="FILE",
                     help="fields for the tests' pods on the remote cluster, as with `kubeproof conform --pod-patch`")
     group.addoption("--kubeproof-allow-disruptive", action="store_true",
-                    help="allow tests to inject faults into the remote cluster")
+                    help="allow tests to inject faults into the remote cluster, and to change objects there that they "
+                         "did not create")
     group.addoption("--kubeproof-skip-unsupported-faults", action="store_true",
                     help="skip the tests that inject a fault which the backend lacks, instead of failing them")
     group.addoption("--kubeproof-image", metavar="NAME", default="",
