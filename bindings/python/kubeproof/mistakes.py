@@ -12,6 +12,7 @@ from typing import Any, Callable, Optional
 from .assertions import blindly_expected, place_of_caller
 from .commands import CommandFailed
 from .errors import ApiError, Error, NoVerdict, TimedOut, Unreachable
+from .objects import _Status
 from .pending import defer
 
 
@@ -50,6 +51,14 @@ def truth_of(answer: Any) -> Optional[bool]:
     """A truth value, be it one of numpy's and pandas' own kind; None for everything else."""
     own = getattr(getattr(answer, "dtype", None), "kind", "") == "b" and getattr(answer, "ndim", 1) == 0
     return bool(answer) if own or isinstance(answer, bool) else None
+
+
+def is_met(condition: Any) -> bool:
+    """A list of truth values needs all of them. `[None]` is true, because it wraps a result that may be absent."""
+    if not isinstance(condition, (list, tuple, set)) or not condition:
+        return bool(condition)
+    are_truths = all(each is None or isinstance(each, _Status) or truth_of(each) is not None for each in condition)
+    return not are_truths or all(condition) or list(condition) == [None]
 
 
 def refuse_unrun(answer: Any, function: Callable[..., Any]) -> None:

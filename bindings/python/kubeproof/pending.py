@@ -57,13 +57,18 @@ def defer(key: Hashable, check: Callable[[], object], cluster: object = None) ->
         (_collecting[-1] if _collecting else _outside_of_tests).checks.setdefault(key, _Check(check, cluster))
 
 
-def defer_error(error: Exception) -> None:
+def defer_error(error: BaseException) -> None:
     """Makes the current test end with this error, even if it catches exceptions."""
     def check() -> None:
         __tracebackhide__ = True
         raise error
 
-    defer(error, check)
+    defer(id(error), check)
+
+
+def withdraw_error(error: BaseException | None) -> None:
+    """Undoes `defer_error`."""
+    withdraw(id(error))
 
 
 def withdraw(key: Hashable) -> None:

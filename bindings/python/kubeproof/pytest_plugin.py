@@ -92,6 +92,7 @@ def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(pytest_results)
     config.pluginmanager.import_plugin("kubeproof.pytest_default_config")
     config.pluginmanager.import_plugin("kubeproof.pytest_pending")
+    config.pluginmanager.import_plugin("kubeproof.pytest_mistakes")
     config.pluginmanager.import_plugin("kubeproof.pytest_pods")
     config.pluginmanager.import_plugin("kubeproof.pytest_keeping")
     cluster_observers.append(_leave_saving_to_plugin)

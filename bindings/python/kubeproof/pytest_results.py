@@ -33,12 +33,25 @@ from .report import note
 from .run import Run
 
 AGAIN = "kubeproof"  # the title of the section that says how to repeat a test
+OPENED_CLUSTER = pytest.StashKey[bool]()  # by the test, or by one of its fixtures
 
 
 def cluster_of(item: pytest.Item) -> Optional[Cluster]:
     """Returns the cluster of a test, which may also get it through a fixture of its own."""
     fixtures = getattr(item, "funcargs", {})
     return next((each for each in map(fixtures.get, ("cluster", "module_cluster")) if isinstance(each, Cluster)), None)
+
+
+def uses_kubeproof(item: pytest.Item) -> bool:
+    """Returns whether a test has one of the plugin's fixtures or markers, and thus gets a result."""
+    return bool(behaviour_of(item) or item.get_closest_marker("kubeproof")
+                or {"kubeproof_seed", "module_cluster"} & set(getattr(item, "fixturenames", ())))
+
+
+def uses_cluster(item: pytest.Item) -> bool:
+    """Also covers a test that has got a cluster in another way so far, such as from `connect`."""
+    return (uses_kubeproof(item) or OPENED_CLUSTER in item.stash
+            or any(isinstance(each, Cluster) for each in (getattr(item, "funcargs", None) or {}).values()))
 
 
 def wishes_of(node: Any) -> dict[str, Any]:
@@ -99,8 +112,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
     report = (yield).get_result()
     error = call.excinfo.value if call.excinfo else None
     behaviour = behaviour_of(item)
-    report.uses_kubeproof = bool(behaviour or item.get_closest_marker("kubeproof")
-                                 or {"kubeproof_seed", "module_cluster"} & set(getattr(item, "fixturenames", ())))
+    report.uses_kubeproof = uses_kubeproof(item)
     # With pytest-xdist, the process that writes the reports does not know this test's Secrets.
     if report.uses_kubeproof and (crash := getattr(report.longrepr, "reprcrash", None)):
         crash.message = _kubeproof.redacted(crash.message)
@@ -148,7 +160,9 @@ def _withhold_verdict(item: pytest.Item, report: Any, error: Optional[BaseExcept
     """A test without a verdict stays a failure for pytest, so that no other plugin takes it for a success."""
     guest = _guest_of(item) if report.when != "teardown" else None
     doubt = ""
-    if error is not None and (report.failed or hasattr(report, "wasxfail")):
+    if report.uses_kubeproof and report.skipped and "got empty parameter set" in str(error):  # text of: pytest
+        doubt = "its list of parameters is empty, so it never ran"
+    elif error is not None and (report.failed or hasattr(report, "wasxfail")):
         doubt = (str(error) or repr(error)) if isinstance(error, (NoVerdict, NoEffect)) else doubt_behind(error)
         if not doubt and guest is not None:
             doubt = obstacle_of_failure(guest, error)

@@ -15,7 +15,7 @@ from .diagnosis import diagnose, summarize
 from .errors import ApiError, Forbidden, NotFound, NoVerdict, StoreError, TimedOut, Unreachable
 from .finding import Finding, Violation
 from .kube import kind_and_name
-from .mistakes import doubted, is_of_library, name_of, refuse_unrun
+from .mistakes import doubted, is_met, is_of_library, name_of, refuse_unrun
 from .objects import Object
 from .rollout_status import ROLLING_KINDS, is_available_when_updated, remaining
 from .sightings import Address
@@ -39,6 +39,7 @@ class Waits(Api):
         It keeps trying while an object does not exist, a container has not started, or a server does not answer,
         also to another library. A function that has `assert` statements and returns nothing holds when they all do.
         A condition with `all(...)` does not hold while the lists that it reads have never had an element.
+        Here and in `always` and `wait_for`, a list of truth values holds only if all of them are true.
 
         Raises:
             TimedOut: the condition did not hold in time. The message shows the pods, their logs and warning Events.
@@ -88,7 +89,7 @@ class Waits(Api):
         pause = 0.001
         while True:
             value, vacuity = self._evaluate(holds)
-            if not value:
+            if not is_met(value):
                 finding = Finding("invariant-broken", object=what or _describe(holds),
                                   message="did not hold all the time")
                 raise Violation(f"{finding.object} {finding.message}", [finding])
@@ -123,7 +124,7 @@ class Waits(Api):
                 return seen[0].condition(condition) == "True" if condition else _works(seen[0])
             value = condition(seen[0])
             refuse_unrun(value, condition)
-            return bool(value)
+            return is_met(value)
 
         def problem(last: Optional[Exception]) -> str:
             wanted = (condition or "readiness") if isinstance(condition, str) else _describe(condition)
@@ -189,7 +190,7 @@ class Waits(Api):
             try:
                 value = holds()
                 refuse_unrun(value, holds)
-                if value:
+                if is_met(value):
                     return value
             except Exception as error:
                 if not isinstance(error, tolerated) and not _may_pass(error):

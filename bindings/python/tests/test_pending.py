@@ -3,13 +3,15 @@ import json
 import subprocess
 import sys
 import textwrap
+from pathlib import Path
 
 import pytest
 
 import kubeproof as kp
 
 PREAMBLE = '''
-import contextlib, copy, json, pickle
+import asyncio, contextlib, copy, json, pickle, threading
+from concurrent.futures import ThreadPoolExecutor
 import pytest
 import kubeproof as kp
 
@@ -107,6 +109,20 @@ def outage():
 @pytest.fixture
 def lost(cluster):
     return lossy(cluster)
+
+def has_nodes(cluster, count):
+    nodes = cluster.nodes
+    def check():
+        assert nodes == count, "the number of nodes"
+    return check
+
+async def call(function):
+    function()
+
+def in_thread(function, *arguments):
+    thread = threading.Thread(target=function, args=arguments)
+    thread.start()
+    thread.join()
 '''
 
 PASS, FAIL, NONE = "pass", "fail", "inconclusive"
@@ -265,6 +281,28 @@ CASES = [
     ('start_pod(cluster); outage()', NONE, "its experiment did not run"),
     ('start_pod(cluster); outage().run(cluster)', FAIL, "did not assert"),
     ('start_pod(cluster); assert outage().run(cluster).outcome == "fail"', PASS, ""),
+
+    ('call(has_nodes(cluster, 7))', NONE, "call(...) at test_it.py:"),
+    ('kept = asyncio.sleep(1)', NONE, "was never awaited"),
+    ('asyncio.run(call(has_nodes(cluster, 1)))', PASS, ""),
+    ('exec(compile("call(print)", "/site-packages/library.py", "exec"))', PASS, ""),
+    ('in_thread(has_nodes(cluster, 7))', FAIL, "the number of nodes"),
+    ('in_thread(lambda: pytest.fail("too few"))', FAIL, "too few"),
+    ('in_thread(lambda: {}["typo"])', FAIL, "KeyError"),
+    ('in_thread(cluster.has, "typo")', FAIL, "capability"),
+    ('in_thread(has_nodes(cluster, 1))', PASS, ""),
+    ('in_thread(json.loads, "the error of a library")', PASS, ""),
+    ('with ThreadPoolExecutor() as pool: pool.submit(has_nodes(cluster, 7))', FAIL, "the number of nodes"),
+    ('with ThreadPoolExecutor() as pool: pool.submit(has_nodes(cluster, 1))', PASS, ""),
+    ('with ThreadPoolExecutor() as pool: assert pool.submit(has_nodes(cluster, 7)).exception()', PASS, ""),
+    ('with ThreadPoolExecutor() as pool, pytest.raises(AssertionError): pool.submit(has_nodes(cluster, 7)).result()',
+     PASS, ""),
+    ('return cluster.nodes == 7', FAIL, "instead of `return`"),
+    ('cluster.eventually(lambda: [True, False], within=1)', FAIL, "did not hold"),
+    ('cluster.always(lambda: (True, None))', FAIL, "did not hold"),
+    ('cluster.wait_for("node/node-1", lambda node: [node.condition("DiskPressure")], within=5)', FAIL, "did not hold"),
+    ('cluster.eventually(lambda: [node.condition("Ready") == "True" for node in cluster.list("nodes")])', PASS, ""),
+    ('for value in [None], [0], ("row", False): assert cluster.eventually(lambda: value) == value', PASS, ""),
 ]
 
 
@@ -284,6 +322,56 @@ def test_the_outcome_follows_the_evidence(results, number):
     body, outcome, words = CASES[number]
     result = results[f"python/test-it/test-{number}"]
     assert result["outcome"] == outcome and words in result["message"], f"{body}: {result['message']}"
+
+
+OWN_CLUSTERS = """
+import threading
+import pytest
+import kubeproof as kp
+
+def mistakes():
+    thread = threading.Thread(target=lambda: pytest.fail("in a thread"))
+    thread.start()
+    thread.join()
+
+@pytest.fixture(scope="module")
+def own():
+    with kp.simulate(store_only=True) as cluster:
+        yield cluster
+
+def test_opens_a_cluster():
+    with kp.simulate(store_only=True):
+        mistakes()
+
+def test_first_user(own): pass
+def test_second_user(own): return False
+
+def test_unrelated():
+    mistakes()
+    return False
+
+@pytest.mark.parametrize("file", [])
+def test_unrelated_list(file): pass
+
+@pytest.mark.parametrize("file", [])
+def test_empty_list(cluster, file): pass
+
+@pytest.mark.skipif(True, reason="there are no files")
+@pytest.mark.parametrize("file", [])
+def test_expected_empty_list(cluster, file): pass
+"""
+
+
+@pytest.mark.parametrize("selection, code, summary", [
+    ("opens or user or unrelated", 1, "2 failed, 2 passed, 1 skipped"),
+    ("first_user or test_empty_list", 4, "its list of parameters is empty"),
+    ("first_user or unrelated or expected", 0, "2 passed, 2 skipped")])
+def test_only_tests_with_a_cluster_are_held_to_these_rules(tmp_path: Path, selection: str, code: int,
+                                                           summary: str) -> None:
+    (tmp_path / "test_it.py").write_text(OWN_CLUSTERS)
+    done = subprocess.run([sys.executable, "-m", "pytest", "-q", "-k", selection], cwd=tmp_path, capture_output=True,
+                          text=True, check=False, timeout=120)
+    assert done.returncode == code and summary in done.stdout, done.stdout
 
 
 def test_a_script_learns_of_a_dropped_fault_when_its_cluster_closes():
