@@ -336,6 +336,8 @@ class Kube:
 
         def object_of(changed: Any) -> Object:
             self._owner._sightings.note(path, changed)
+            if resource.kind == "Secret":
+                _kubeproof.hide_secrets(changed, [])
             return self._object(changed)
 
         return Watch(self._cluster, opened, f"{kind} of {place or 'the cluster'}", object_of,
@@ -385,8 +387,8 @@ class Kube:
             self._owner._sightings.note(path, parsed)
             if method in ("POST", "PUT", "PATCH"):
                 self._owner._refusals.note_write(parsed)
-        if is_of_secrets and isinstance(parsed, dict) and parsed.get("kind") == "Secret":
-            _kubeproof.hide_secrets(parsed, [])
+        if is_of_secrets and isinstance(parsed, dict) and parsed.get("kind") in ("Secret", "SecretList"):
+            _kubeproof.hide_secrets([{**each, "kind": "Secret"} for each in parsed.get("items") or [parsed]], [])
         if "dryRun=" not in target:
             self._cluster._note_write(method, path)
         if code == 201 and "dryRun=" not in target and isinstance(parsed, dict) and Object(parsed).uid:

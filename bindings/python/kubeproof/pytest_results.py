@@ -28,6 +28,7 @@ from .errors import Error, NoEffect, NoVerdict, Unsupported, UnsupportedFault
 from .guest import Guest, Unusable
 from .obstacles import obstacle_of_failure, obstacle_of_pass
 from .pytest_findings import add_findings
+from .pytest_redaction import redact_report, redacted_failure
 from .pytest_remote import remote_of
 from .report import note
 from .run import Run
@@ -114,8 +115,8 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
     behaviour = behaviour_of(item)
     report.uses_kubeproof = uses_kubeproof(item)
     # With pytest-xdist, the process that writes the reports does not know this test's Secrets.
-    if report.uses_kubeproof and (crash := getattr(report.longrepr, "reprcrash", None)):
-        crash.message = _kubeproof.redacted(crash.message)
+    if uses_cluster(item):
+        redact_report(report)
     _skip_if_unsupported(item, report, error)
     _withhold_verdict(item, report, error)
     used = cluster_of(item)
@@ -139,7 +140,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
         report.kubeproof_result = {
             "id": id_of(item), "test": item.nodeid, "backend": _backend_of(item), "seed": str(seed or 0),
             "outcome": _outcome(report), "duration_ms": report.duration * 1000, "steps": steps, "timeline": [],
-            "message": _kubeproof.redacted(_message(report, call)), "recipe": again(item, seed)}
+            "message": redacted_failure(_message(report, call)), "recipe": again(item, seed)}
 
 
 def _skip_if_unsupported(item: pytest.Item, report: Any, error: Optional[BaseException]) -> None:
