@@ -14,7 +14,8 @@ OWNER_PATCH = "metadata: {labels: {owner: platform}}\n"
 CHANGE_POLICIES = """
 import pathlib, sys
 import kubeproof as kp
-cluster, objects, wanted = kp.connect(sys.argv[1]), kp.manifests(pathlib.Path(sys.argv[2])), sys.argv[3] == "add"
+cluster = kp.connect(sys.argv[1], allow_disruptive=True)
+objects, wanted = kp.manifests(pathlib.Path(sys.argv[2])), sys.argv[3] == "add"
 for each in objects:
     cluster.create(each) if wanted else cluster.delete(each["kind"], each.name)
 def refuses():

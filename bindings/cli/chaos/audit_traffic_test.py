@@ -18,7 +18,7 @@ from harness.waiting import wait_until  # noqa: E402
 SERVER = {"image": "kubeproof/testpod", "args": ["http"]}
 PYTHON_TEST = """
 import sys, kubeproof as kp, pytest
-cluster = kp.connect(sys.argv[1])
+cluster = kp.connect(sys.argv[1], allow_disruptive=True)
 callers = {"namespace": "python", "image": sys.argv[2], "rate": 20}
 with pytest.raises(kp.Error, match="responses are redirects"):
     with cluster.pod_traffic("service/web:80", http={"path": "/redirect?loc=/login"}, **callers):
