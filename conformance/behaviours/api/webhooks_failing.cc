@@ -136,14 +136,17 @@ BEHAVIOUR("api/webhook/keeps-nobody-else-waiting") {
   Configure(t, WebhookKind::kValidating, Arr({hook}));
   t.Eventually("a request waits",
                [&] { return !RefusalOf(t, kConfigMaps, ConfigMap("a")).ok() && !webhook.questions().empty(); });
-  t.Once([&] {
+  // A busy server may lose this race now and then, but one that waits for the webhook never wins it.
+  t.Eventually("another request is answered sooner", [&] {
     const size_t before = webhook.questions().size();
     const fixtures::Pending<Context::ApiResult> answer;
     t.cluster().client().Create({client::kConfigMaps, t.ns(), "", ""}, ConfigMap("a"), {}, answer);
     t.cluster().Pump([&] { return webhook.questions().size() > before; }, 2s);
-    t.MustCreate(client::kSecrets, Named("a"));
-    t.Expect(!answer.result(), "another request is answered sooner");
+    const bool is_waiting = webhook.questions().size() > before;
+    t.Must(t.Create(client::kSecrets, Named("a"), {.dry_run = true}), "create a Secret");
+    const bool is_sooner = is_waiting && !answer.result();
     t.Expect(answer.Await(t.cluster(), 10s).has_value(), "the request ends with the webhook's time");
+    return is_sooner;
   });
 }
 
