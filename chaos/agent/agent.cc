@@ -64,8 +64,7 @@ void Agent::Begin() {
     if (lease.ok()) {
       const AgentReport last = ToAgentReport(*lease);
       for (const auto& [order, fault] : last.faults) {
-        report_.faults[order] =
-            fault.is_over() ? fault : fault.BrokenOff("the agent was restarted", last.clock.value_or(SinceBoot()));
+        report_.faults[order] = fault.is_over() ? fault : fault.BrokenOff("the agent was restarted", last.clock);
       }
     }
     orders_.Start();

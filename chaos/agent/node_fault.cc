@@ -156,7 +156,7 @@ Status CheckNodeFault(const Fault& fault) {
   return CheckVictim(fault, info);
 }
 
-// Without what is empty: an agent of an older version refuses only the faults that it does not know.
+// Without what is empty: an agent refuses only the faults whose fields it does not know.
 Value ToValue(const Fault& fault) {
   std::vector<api::Member> headers;
   for (const auto& [name, text] : fault.headers) headers.push_back({api::Key(name), text});

@@ -57,9 +57,10 @@ Value ToLease(const std::string& node, const AgentReport& report, WallTime now) 
   for (const auto& [order, fault] : report.faults) faults.push_back({api::Key(order), ToValue(fault)});
   std::vector<api::Member> lacks;
   for (const auto& [fault, reason] : report.lacks) lacks.push_back({api::Key(fault), reason});
-  Value facts = api::Obj({{"lacksKubelet", report.lacks_kubelet}, {"sharesMachine", report.shares_machine}});
-  if (report.clock) facts = facts.With("clockMs", *report.clock / 1ms);
-  if (report.load) facts = facts.With("loadPercent", static_cast<int64_t>(*report.load * 100));
+  Value facts = api::Obj({{"lacksKubelet", report.lacks_kubelet},
+                          {"sharesMachine", report.shares_machine},
+                          {"clockMs", report.clock / 1ms},
+                          {"loadPercent", static_cast<int64_t>(report.load * 100)}});
   if (!report.namespaces.empty())
     facts = facts.With("namespaces", Value::Array({report.namespaces.begin(), report.namespaces.end()}));
   const Value annotations = api::Obj({{kNode, api::ToJson(facts)},
@@ -79,8 +80,9 @@ AgentReport ToAgentReport(const Value& lease) {
   const Value lacks = ParsedOr(annotations[kLacks].AsString());
   for (const auto& [fault, reason] : lacks.members()) report.lacks[std::string(fault.text())] = reason.str();
   const Value facts = ParsedOr(annotations[kNode].AsString());
-  if (facts.Has("clockMs")) report.clock = facts["clockMs"].AsInt() * 1ms;
-  if (facts.Has("loadPercent")) report.load = static_cast<double>(facts["loadPercent"].AsInt()) / 100;
+  report.clock = facts["clockMs"].AsInt() * 1ms;
+  report.is_too_old = !facts.Has("loadPercent");
+  report.load = static_cast<double>(facts["loadPercent"].AsInt()) / 100;
   report.lacks_kubelet = facts["lacksKubelet"].AsBool();
   report.shares_machine = facts["sharesMachine"].AsBool();
   for (const Value& ns : facts["namespaces"].items()) report.namespaces.push_back(ns.str());

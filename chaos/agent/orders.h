@@ -43,14 +43,12 @@ client::ObjectRef AgentRef(const std::string& node);  // the same
 struct AgentReport {
   std::map<std::string, FaultReport> faults;  // by order
   std::map<std::string, std::string> lacks;   // why this node can do some faults not, by their names
-  // The node's monotonic clock when the report was sent. Agents of earlier versions report none, and know neither the
-  // following fields nor those that the runner derives for a Fault.
-  std::optional<Duration> clock = {};
-  bool lacks_kubelet = false;                // the kubelet is not a process of its own
-  bool shares_machine = false;               // the node is a container, or a node of the bundled cluster
-  std::vector<std::string> namespaces = {};  // to which the agent is limited, sorted; empty for no limit
-  // See NodeLoad. Agents of earlier versions report none, and do not know the fault stall-connections.
-  std::optional<double> load = {};
+  Duration clock = {};                        // the node's monotonic clock when the report was sent
+  bool lacks_kubelet = false;                 // the kubelet is not a process of its own
+  bool shares_machine = false;                // the node is a container, or a node of the bundled cluster
+  std::vector<std::string> namespaces = {};   // to which the agent is limited, sorted; empty for no limit
+  double load = 0;                            // see NodeLoad
+  bool is_too_old = false;  // the agent's release lacks facts that a runner needs, so it must get no order
 };
 // `now` is the time of the agent's last sign of life.
 api::Value ToLease(const std::string& node, const AgentReport& report, WallTime now);

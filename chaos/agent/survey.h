@@ -1,6 +1,5 @@
 // A survey is an order that injects no fault: it asks agents which TCP servers some pods connect to. An agent's report
-// is over after kSurveyTime, and its text lists the servers, separated by spaces. Agents of earlier releases report a
-// failure.
+// is over after kSurveyTime, and its text lists the servers, separated by spaces.
 #pragma once
 
 #include <string>

@@ -25,19 +25,17 @@ std::vector<std::string> WithChecks(const std::vector<std::pair<Check, std::stri
   return lines;
 }
 
-std::string LimitOfTraffic(const std::optional<TrafficRequest>& request, const TrafficSpec& traffic, int generation) {
+std::string LimitOfTraffic(const std::optional<TrafficRequest>& request, const TrafficSpec& traffic) {
   const std::string tested = request ? "only " + request->ToString() + " was tested; " : "";
   if (request && request->is_query) return tested + "lost work was noticed only as far as the query shows it";
   if (traffic.protocol == Protocol::kCommand) return tested + "data was checked only as far as the command reads it";
-  if (generation >= 3 && traffic.connections == "both") return tested + "data was not checked";
-  return tested + "only " + (generation < 3 ? "new" : traffic.connections) +
-         " connections were tested; data was not checked";
+  if (traffic.connections == "both") return tested + "data was not checked";
+  return tested + "only " + traffic.connections + " connections were tested; data was not checked";
 }
 
 void AddLimits(const std::vector<CheckResult>& results, const TrafficSpec& traffic, Claim& claim) {
   std::vector<std::string> left_out;
   std::vector<std::pair<Check, std::string>> limits;
-  int generation = Measurement().generation;
   for (const CheckResult& result : results) {
     if (result.outcome == Outcome::kSkipped) left_out.push_back(NameOf(result.check));
     if (result.outcome == Outcome::kSkipped && result.message.ends_with(kExceedsBudget))
@@ -45,18 +43,10 @@ void AddLimits(const std::vector<CheckResult>& results, const TrafficSpec& traff
     if (result.outcome == Outcome::kNotApplicable)
       limits.emplace_back(result.check, "not applicable, because " + result.message);
     for (const std::string& limit : result.claim.limits) limits.emplace_back(result.check, limit);
-    generation = std::min(generation, result.observed.measured.generation);
   }
   for (const std::string& limit : WithChecks(limits)) claim.Limit(limit);
   if (!left_out.empty()) claim.Limit("not checked: " + Join(left_out, ", "));
-  if (generation == 1) {
-    claim.Limit(
-        "the traffic pod's image is of an earlier release, which takes redirects and connections that are closed at "
-        "once for successes");
-  }
-  if (generation == 2 || generation == 3)
-    claim.Limit("the traffic pod's image is of an earlier release, which does not notice an overloaded node");
-  claim.Limit(LimitOfTraffic(RequestOf(results), traffic, generation));
+  claim.Limit(LimitOfTraffic(RequestOf(results), traffic));
 }
 
 }  // namespace

@@ -87,9 +87,7 @@ std::string Row(const std::string& outcome, const std::string& name, const Measu
 }
 
 std::string UrlOf(const Subject& subject, const std::vector<CheckResult>& results) {
-  const std::vector<TrafficRequest>& requests = subject.route.requests;
-  const auto basic = std::ranges::find_if(requests, &TrafficRequest::is_basic);
-  return RequestOf(results).value_or(basic == requests.end() ? requests.front() : *basic).Url(subject.route.host);
+  return RequestOf(results).value_or(subject.route.requests.front()).Url(subject.route.host);
 }
 
 std::string TrafficText(const TrafficRoute& route) {

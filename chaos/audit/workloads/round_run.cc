@@ -209,7 +209,7 @@ class RoundRun {
     double highest = 0;
     for (const std::string& node : nodes) {
       if (const auto lease = FetchObject(cluster_, AgentRef(node)); lease.ok())
-        highest = std::max(highest, ToAgentReport(*lease).load.value_or(0));
+        highest = std::max(highest, ToAgentReport(*lease).load);
     }
     return highest;
   }

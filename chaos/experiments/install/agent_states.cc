@@ -17,6 +17,7 @@ namespace {
 // text of: the kubelet and container runtimes
 constexpr std::string_view kLastingReasons[] = {"InvalidImageName", "CreateContainerConfigError",
                                                 "CreateContainerError", "RunContainerError", "CrashLoopBackOff"};
+constexpr char kInstallAgain[] = "; run `kubeproof chaos agent install` again";
 constexpr std::string_view kPassingPullErrors[] = {"QPS exceeded",     "Too Many Requests",   "toomanyrequests",
                                                    "connection reset", "Service Unavailable", "unexpected EOF"};
 
@@ -90,6 +91,10 @@ class Inspection {
     NodeAgent agent = daemon_set_.is_null() ? NodeAgent() : StateOfPod(pod);
     agent.node = name;
     agent.pod = pod["metadata"]["name"].str();
+    // Such a DaemonSet has a command that a new image under the same name lacks.
+    if (agent.obstacle != Obstacle::kNone &&
+        AgentContainerIn(pod["spec"]["containers"])["command"][1] == Value("agent"))
+      agent.reason += std::string("; its DaemonSet is too old") + kInstallAgain;
     if (agent.state != kReady) return agent;
     const Value container = AgentContainerIn(pod["status"]["containerStatuses"]);
     if (!is_alive || renewed < TimeOrEpoch(container["state"]["running"]["startedAt"])) {
@@ -97,6 +102,7 @@ class Inspection {
       return {name, kNotReady, "the agent runs, but has not renewed its Lease", Obstacle::kSilence, agent.pod};
     }
     if (has_other_limit) return outdated;
+    if (report.is_too_old) return {name, kNotReady, std::string("the agent is too old") + kInstallAgain};
     agent.lacks = FaultsWithoutCapabilities(pod);
     agent.lacks.insert(report.lacks.begin(), report.lacks.end());
     agent.namespaces = report.namespaces;

@@ -70,6 +70,23 @@ TEST(AgentStates, ARunningAgentWithoutALeaseIsSilent) {
   EXPECT_EQ(AgentWith("{conditions: [{type: Ready, status: 'True'}]}").obstacle, Obstacle::kSilence);
 }
 
+TEST(AgentStates, AnAgentThatIsTooOldIsNamedWithItsRemedy) {
+  AgentObjects objects = OneNode();
+  objects.daemon_set = {};
+  objects.leases = {ToLease("a", {}, objects.now)};
+  EXPECT_EQ(AgentsOf(objects).front().state, NodeAgent::State::kReady);
+  objects.leases[0] = objects.leases[0].With({"metadata", "annotations", "chaos.kubeproof/node"}, R"({"clockMs": 5})");
+  EXPECT_EQ(AgentsOf(objects).front().reason, "the agent is too old; run `kubeproof chaos agent install` again");
+}
+
+TEST(AgentStates, ADaemonSetWithAnUnknownCommandIsNamedWithItsRemedy) {
+  AgentObjects objects = OneNode();
+  objects.pods = {
+      Yaml("{spec: {nodeName: a, containers: [{name: agent, command: [kubeproof, agent]}]}, status: "
+           "{containerStatuses: [{name: agent, restartCount: 1, state: {terminated: {exitCode: 2}}}]}}")};
+  EXPECT_THAT(AgentsOf(objects).front().reason, HasSubstr("is too old; run `kubeproof chaos agent install` again"));
+}
+
 TEST(AgentStates, AnUnlimitedAgentCountsEvenOnANodeThatIsNotReady) {
   AgentObjects objects = OneNode();
   objects.nodes[0] = objects.nodes[0].Without("status");

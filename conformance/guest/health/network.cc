@@ -222,9 +222,7 @@ class Network {
         std::to_string(paths_.size()) + " network paths with " + std::to_string(attempts) + " attempts";
     if (!exam_.options().is_thorough) return;
     if (std::ranges::count(visits_.all, Tools::kPlain, &Visit::tools) > 0) {
-      exam_.LeaveOut(Weight::kFurther,
-                     IsBusybox(TestImage()) ? "UDP, most DNS records and lost packets"
-                                            : "UDP, TLS, most DNS records and lost packets",
+      exam_.LeaveOut(Weight::kFurther, "UDP, most DNS records and lost packets",
                      "they need the test image of this release");
     }
     if (setting_.is_guarded) {

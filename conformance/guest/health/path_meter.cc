@@ -47,11 +47,8 @@ int PlainAttemptsOf(const NetworkPath& path, Purpose purpose) {
 std::vector<std::string> PlainCommand(const NetworkPath& path, Purpose purpose) {
   const PathRequest& request = path.request;
   const std::string port = std::to_string(request.port);
-  if (request.kind == "connect") {
-    // Not every build of busybox has -z.
-    if (IsBusybox(TestImage())) return {"sh", "-c", "nc -w 3 " + request.host + " " + port + " < /dev/null"};
-    return {"testpod", "nc", "-z", "-w", "3", request.host, port};
-  }
+  // Not every build of busybox has -z.
+  if (request.kind == "connect") return {"sh", "-c", "nc -w 3 " + request.host + " " + port + " < /dev/null"};
   const std::string host = request.host.find(':') == std::string::npos ? request.host : "[" + request.host + "]";
   std::vector<std::string> args = {
       "get", host + ":" + port + "/" + (request.kind == "large" ? "?" + std::string(kMoreThanOnePacket, 'x') : "")};
@@ -81,12 +78,9 @@ void Start(Examination& exam, Batch& batch, Purpose purpose) {
   client::Exec(client, CommandIn(first.source, command), batch.result);
 }
 
-// Nothing if the command says nothing about the path.
-std::optional<Tally> PlainTally(const Value& ran, const NetworkPath& path, Purpose purpose) {
+Tally PlainTally(const Value& ran, const NetworkPath& path, Purpose purpose) {
   const int attempts = PlainAttemptsOf(path, purpose);
   const int64_t code = ran["exitCode"].AsInt();
-  // The test image of an earlier release cannot repeat a request.
-  if (code == 2 && attempts > 1) return std::nullopt;
   const int answers =
       code == 0 ? attempts : static_cast<int>(std::ranges::count(Split(ran["output"].AsString(), '\n'), "200"));
   const std::string error = Condense(Split(ran["errors"].AsString(), '\n').front());

@@ -147,8 +147,11 @@ class PodLife {
     exam_.AwaitFor([&] { return (ran = RunIn(exam_, visit_.server, command)).ok() || is_missing(); },
                    exam_.patience() / 2);
     const int64_t code = ran.ok() ? (*ran)["exitCode"].AsInt() : -1;
-    if (code == 0 || code == kUnknownCommand) {
-      visit_.tools = code == 0 && !is_busybox ? Tools::kMeasure : Tools::kPlain;
+    if (code == 0) {
+      visit_.tools = is_busybox ? Tools::kPlain : Tools::kMeasure;
+    } else if (code == kUnknownCommand) {
+      exam_.LeaveOut(visit_.weight(), "the network of " + visit_.name(),
+                     "the test image is too old; push or load that of this release");
     } else if (ran.ok() || is_missing()) {
       exam_.LeaveOut(Weight::kFurther, "volumes, logs and the network", "the containers are simulated");
     } else {

@@ -146,14 +146,11 @@ void CheckTlsClients(Examination& exam, const Visit& visit, const std::vector<Ne
              (host.empty() || path.request.host == host);
     });
   };
-  // The test image of an earlier release cannot carry a connection.
-  const bool has_pipe = visit.tools == Tools::kMeasure || IsBusybox(TestImage());
   TlsClients clients(exam, visit);
-  if (has_pipe && visit.has_volumes && reaches("in-cluster-api", "")) clients.CheckApi();
-  if (has_pipe) clients.ReadKubeletCertificate();
+  if (visit.has_volumes && reaches("in-cluster-api", "")) clients.CheckApi();
+  clients.ReadKubeletCertificate();
   for (const ReachTarget& target : exam.options().reach) {
-    if (has_pipe && target.protocol == ReachTarget::Protocol::kHttps && reaches("egress", target.host))
-      clients.CheckUrl(target);
+    if (target.protocol == ReachTarget::Protocol::kHttps && reaches("egress", target.host)) clients.CheckUrl(target);
   }
 }
 

@@ -12,7 +12,7 @@ namespace kp::conformance::health {
 // The commands that the image has on a node.
 enum class Tools : unsigned char {
   kNone,     // commands cannot be run, or the containers are simulated
-  kPlain,    // busybox, or the test image of an earlier release
+  kPlain,    // busybox
   kMeasure,  // the test image
 };
 

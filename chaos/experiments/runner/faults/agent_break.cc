@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <deque>
-#include <set>
 #include <utility>
 
 #include "chaos/agent/host/network_faults.h"
@@ -57,13 +56,7 @@ class AgentBreak : public BreakAtWork {
   void Begin(Duration lasts, Completion<Result<std::string>> done) override {
     plan_.fault.lasts = lasts;
     begun_ = std::move(done);
-    client_.List(AgentRef(""), {}, alive_.Wrap([this](const ApiResult<Value>& list) {
-      if (!list.ok()) return begun_(Unavailable(list.error().message()));
-      for (const Value& lease : (*list)["items"].items()) {
-        if (!ToAgentReport(lease).clock) outdated_nodes_.insert(lease["metadata"]["name"].str());
-      }
-      plan_.peers ? FindPeers(*plan_.peers) : FindVictims();
-    }));
+    plan_.peers ? FindPeers(*plan_.peers) : FindVictims();
   }
 
   void End(std::function<void()> done) override {
@@ -186,10 +179,6 @@ class AgentBreak : public BreakAtWork {
   void Send() {
     order_.faults = victims_.faults;
     for (auto& [node, fault] : order_.faults) {
-      if (outdated_nodes_.contains(node)) {
-        fault.follows.clear();
-        fault.unattended = fault.spares_node = false;
-      }
       fault.unattended = fault.unattended && fault.lasts > Duration(0);
       is_unattended_ = is_unattended_ || fault.unattended;
     }
@@ -254,7 +243,7 @@ class AgentBreak : public BreakAtWork {
     if (const auto interval = measured()) {
       const Time due = interval->from + plan_.fault.lasts;
       if (!plan_.of_control_plane) pods_.OnNewPod([this, due](const Value& pod) { Follow(pod, due); });
-      pods_.Start(victims_.followed, interval->from, plan_.fault.lasts, outdated_nodes_);
+      pods_.Start(victims_.followed, interval->from, plan_.fault.lasts);
     }
     begun_(plan_.name() + " " + Join(victims_.names, ", ") + (plan_.peers ? " with " + plan_.fault.peer : ""));
   }
@@ -288,7 +277,6 @@ class AgentBreak : public BreakAtWork {
   const bool reaches_pods_;
   NodeBreakPlan plan_;
   Random random_;
-  std::set<std::string> outdated_nodes_;  // their agents refuse the fields that they do not know
   Victims victims_;
   Order order_;
   OrderProgress progress_;

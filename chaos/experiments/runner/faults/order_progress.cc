@@ -15,18 +15,8 @@ void OrderProgress::OnReport(const std::string& node, const AgentReport& report,
   const auto own = report.faults.find(order_);
   if (own == report.faults.end() || !nodes_.contains(node)) return;
   Node& known = nodes_.at(node);
-  FaultReport fault = own->second;
-  const Duration clock = report.clock.value_or(now - sent_);
-  known.origin = std::min(known.origin, now - clock);
-  if (!report.clock) {
-    // An agent of an earlier version reports no times, so those of arrival have to do.
-    const FaultReport before = known.report.value_or(FaultReport());
-    fault.began = before.began;
-    if (!fault.began && fault.state == FaultState::kOn) fault.began = clock;
-    if (!fault.began && fault.state == FaultState::kOver) fault.began = Duration(0);
-    if (fault.began && fault.is_over()) fault.ended = before.ended.value_or(clock);
-  }
-  known.report = std::move(fault);
+  known.origin = std::min(known.origin, now - report.clock);
+  known.report = own->second;
 }
 
 std::vector<std::string> OrderProgress::NodesBefore(FaultState state) const {

@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "reference/api/codecs/yaml.h"
-
 namespace kp::chaos {
 namespace {
 
@@ -54,15 +52,6 @@ TEST_F(OrderProgressTest, ADeliveredOrderMayHaveHappenedUnlessItIsRefused) {
   EXPECT_TRUE(progress_.MayHaveHappened());
   Receive({FaultState::kFailed, "no process runs"}, 1s, 1s);
   EXPECT_FALSE(progress_.MayHaveHappened());
-}
-
-TEST_F(OrderProgressTest, ReadsTheLeaseOfAnAgentWithoutTimes) {
-  const auto lease = api::ParseYaml(R"(metadata:
-  annotations: {chaos.kubeproof/faults: '{"f":{"state":"on","text":"hit 1 call"}}', chaos.kubeproof/lacks: '{}'})");
-  progress_.OnReport("a", ToAgentReport(*lease), start_ + 1s);
-  progress_.OnReport("a", ToAgentReport(*lease), start_ + 9s);
-  EXPECT_EQ(progress_.measured()->from, start_ + 1s);
-  EXPECT_EQ(progress_.effect(), "a hit 1 call");
 }
 
 }  // namespace

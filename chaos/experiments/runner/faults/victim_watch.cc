@@ -36,9 +36,8 @@ bool HasNetworkProbe(const Value& container) {
 
 }  // namespace
 
-void VictimWatch::Start(std::vector<Value> pods, Time began, Duration lasts, std::set<std::string> outdated_nodes) {
+void VictimWatch::Start(std::vector<Value> pods, Time began, Duration lasts) {
   pods_ = std::move(pods);
-  outdated_nodes_ = std::move(outdated_nodes);
   began_ = began;
   due_ = began + lasts;
   if (!pods_.empty()) Poll();
@@ -127,9 +126,7 @@ std::string VictimWatch::LossOf(const Value& pod, const Value& current) const {
   if (phase == "Failed" || phase == "Succeeded") {
     return (*now)["metadata"]["deletionTimestamp"].is_null() ? "has terminated" : "was deleted";
   }
-  const bool can_follow = HitsNetwork(plan_.fault.kind) || !outdated_nodes_.contains(pod["spec"]["nodeName"].str());
-  if (can_follow || RunningContainerIds(plan_, pod) == RunningContainerIds(plan_, *now)) return "";
-  return "lost a container, and its node's agent is too old to follow it";
+  return "";
 }
 
 bool MayReachPods(const Experiment& experiment) {

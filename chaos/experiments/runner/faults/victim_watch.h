@@ -16,8 +16,7 @@ class VictimWatch {
   VictimWatch(fixtures::Cluster& cluster, const NodeBreakPlan& plan)
       : cluster_(cluster), plan_(plan), next_(cluster.env()) {}
 
-  // The agents of `outdated_nodes` do not follow pods, so a new container ends the fault there.
-  void Start(std::vector<api::Value> pods, Time began, Duration lasts, std::set<std::string> outdated_nodes = {});
+  void Start(std::vector<api::Value> pods, Time began, Duration lasts);
   void Stop();
   // Reports each new matching pod once. The fault then goes on for as long as any of its pods exists.
   void OnNewPod(std::function<void(const api::Value& pod)> report) { on_new_pod_ = std::move(report); }
@@ -43,7 +42,6 @@ class VictimWatch {
   fixtures::Cluster& cluster_;
   const NodeBreakPlan& plan_;
   std::vector<api::Value> pods_;
-  std::set<std::string> outdated_nodes_;
   Time began_;
   Time due_;
   std::string problem_;

@@ -73,6 +73,8 @@ Status CheckLimit(const NodeBreakPlan& plan, const Value& pod, const AgentReport
 }
 
 Status CheckAbility(const NodeBreakPlan& plan, const std::string& node, const AgentReport& agent) {
+  if (agent.is_too_old)
+    return Unable("the agent on " + node + " is too old; run `kubeproof chaos agent install` again");
   if (Status allowed = CheckLimit(plan, Value(), agent); !allowed.ok()) return allowed;
   const auto lack = agent.lacks.find(std::string(InfoOf(plan.fault.kind, Scope::kNode).name));
   if (lack != agent.lacks.end()) return Unable(lack->first + " on " + node + ": " + lack->second);
@@ -84,10 +86,6 @@ Status CheckAbility(const NodeBreakPlan& plan, const std::string& node, const Ag
 
 Status CheckCandidate(const NodeBreakPlan& plan, const Candidate& candidate, const AgentReport& agent) {
   if (Status allowed = CheckLimit(plan, candidate.object, agent); !allowed.ok()) return allowed;
-  if ((!agent.clock && HitsNetwork(plan.fault.kind) && candidate.object["spec"]["hostNetwork"].AsBool()) ||
-      (!agent.load && plan.fault.kind == FaultKind::kStallConnections)) {
-    return Unable("the agent on " + candidate.node + " is too old for this fault; " + kHowToInstall);
-  }
   if (agent.shares_machine && plan.on_nodes && plan.fault.kind == FaultKind::kMemory) {
     const int64_t capacity = api::Quantity::OrZero(candidate.object["status"]["capacity"]["memory"]).Value();
     if (plan.size_percent > 25 || plan.fault.size > capacity / 4) {
@@ -110,10 +108,6 @@ Result<std::vector<std::string>> CheckAgents(const NodeBreakPlan& plan, const st
     const auto agent = agents->find(candidate.node);
     if (agent == agents->end()) return Unable("no agent is running on " + candidate.node + "; " + kHowToInstall);
     if (Status able = CheckCandidate(plan, candidate, agent->second); !able.ok()) return able;
-    if (!agent->second.clock) {
-      notes.insert("the agent on " + candidate.node +
-                   " is outdated: it neither follows pods nor guards the node's disk and memory");
-    }
     if (agent->second.shares_machine && plan.fault.kind == FaultKind::kFullDisk && MayExhaustNodes(plan)) {
       notes.insert(candidate.node + " shares its machine, and its agent refuses to fill a disk of that machine");
     }

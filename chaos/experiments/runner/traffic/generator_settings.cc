@@ -59,11 +59,6 @@ std::string TrafficRequest::Url(const std::string& host) const {
   return kProtocolNames.at(protocol) + (tls ? "s://" : "://") + host + (protocol == Protocol::kTcp ? "" : path);
 }
 
-bool TrafficRequest::is_basic() const {
-  return protocol == Protocol::kTcp || (protocol == Protocol::kHttp && !tls && version != "2" && method == "GET" &&
-                                        body.empty() && status == 0 && expected.empty() && !is_query);
-}
-
 Value GeneratorSettings::Extras() const {
   Value listed = Value::EmptyArray();
   for (const TrafficRequest& request : requests) listed = listed.Append(request.ToValue());

@@ -9,7 +9,7 @@
 
 namespace kp::chaos {
 
-// Holds the settings that are not flags, as JSON. The generator of an earlier release ignores it.
+// Holds the settings that are not flags, as JSON.
 inline constexpr char kTrafficVariable[] = "KUBEPROOF_TRAFFIC";
 inline constexpr char kGrpcHealthCheck[] = "/grpc.health.v1.Health/Check";
 // The generator's reason for refusing a command.
@@ -34,8 +34,6 @@ struct TrafficRequest {
   // "GET /cart over TLS"
   std::string ToString() const;
   std::string Url(const std::string& host) const;
-  // Whether the generator of an earlier release sends the same.
-  bool is_basic() const;
 };
 
 struct GeneratorSettings {

@@ -23,23 +23,22 @@ int64_t BucketOf(Duration latency) {
 TrafficBatch BatchOf(const Value& line) {
   const auto duration = [&](const char* key) { return std::chrono::milliseconds(line[key].AsInt()); };
   const std::string results = line["results"].str();
-  return {
-      .from = duration("fromMs"),
-      .to = duration("toMs"),
-      .results = results,
-      .error = reports::Printable(line["error"].str()),
-      .slowest = duration("slowestMs"),
-      .pause = duration("pauseMs"),
-      .redirects = line["redirects"].AsInt(),
-      .requests = line["requests"].AsInt(std::ssize(results)),
-      .failed = line["failed"].AsInt(std::ranges::count(results, 'x')),
-      .cut = line["cut"].AsInt(),
-      .rejected = line["rejected"].AsInt(),
-      .latencies = Latencies::FromValue(line["latencies"]),
-      .generation = 1 + (line.Has("redirects") ? 1 : 0) + (line.Has("requests") ? 1 : 0) + (line.Has("bytes") ? 1 : 0),
-      .timed_out = line["timedOut"].AsBool(),
-      .bytes = line["bytes"].AsInt(),
-      .load = static_cast<double>(line["loadPercent"].AsInt()) / 100};
+  return {.from = duration("fromMs"),
+          .to = duration("toMs"),
+          .results = results,
+          .error = reports::Printable(line["error"].str()),
+          .slowest = duration("slowestMs"),
+          .pause = duration("pauseMs"),
+          .redirects = line["redirects"].AsInt(),
+          .requests = line["requests"].AsInt(std::ssize(results)),
+          .failed = line["failed"].AsInt(std::ranges::count(results, 'x')),
+          .cut = line["cut"].AsInt(),
+          .rejected = line["rejected"].AsInt(),
+          .latencies = Latencies::FromValue(line["latencies"]),
+          .is_too_old = !line.Has("bytes"),
+          .timed_out = line["timedOut"].AsBool(),
+          .bytes = line["bytes"].AsInt(),
+          .load = static_cast<double>(line["loadPercent"].AsInt()) / 100};
 }
 
 }  // namespace
@@ -142,7 +141,6 @@ Measurement Measure(std::span<const TrafficBatch> batches) {
     sum.bytes += batch.bytes;
     sum.load = std::max(sum.load, batch.load);
     sum.latencies.Add(batch.latencies);
-    sum.generation = std::min(sum.generation, batch.generation);
     if (sum.error.empty()) {
       sum.error = batch.error;
       sum.timed_out = batch.timed_out;

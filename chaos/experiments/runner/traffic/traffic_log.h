@@ -39,15 +39,13 @@ struct TrafficBatch {
   int64_t redirects = 0;  // among the successes
   int64_t requests = 0;
   int64_t failed = 0;
-  int64_t cut = 0;       // failures in which the server closed the connection while it was processing the request
-  int64_t rejected = 0;  // failures with a response; of a query, those with the value 0
-  Latencies latencies;   // of the successes
-  // 1: a generator that neither counts redirects nor notices connections that are closed at once. 2: one that knows
-  // only plain GET requests and handshakes, on new connections. 3: one that ignores the bodies of responses.
-  int generation = 4;
-  bool timed_out = false;  // the first failure did
-  int64_t bytes = 0;       // in the bodies of the successes
-  double load = 0;         // of the node; see NodeLoad
+  int64_t cut = 0;          // failures in which the server closed the connection while it was processing the request
+  int64_t rejected = 0;     // failures with a response; of a query, those with the value 0
+  Latencies latencies;      // of the successes
+  bool is_too_old = false;  // the generator's release lacks figures that a verdict needs
+  bool timed_out = false;   // the first failure did
+  int64_t bytes = 0;        // in the bodies of the successes
+  double load = 0;          // of the node; see NodeLoad
 
   std::string ToLine() const;
 };
@@ -75,7 +73,6 @@ struct Measurement {
   int64_t cut = 0;
   int64_t rejected = 0;
   Latencies latencies;
-  int generation = 4;
   bool left_its_node = false;  // the traffic has bypassed the Service's internalTrafficPolicy: Local
   bool timed_out = false;      // the first failure did
   int64_t bytes = 0;

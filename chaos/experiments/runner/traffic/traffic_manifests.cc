@@ -37,21 +37,17 @@ spec:
 )";
 
 // The kubelet would expand $(NAME), and turn $$ into $.
-std::string WithoutDollars(std::string text, std::string_view escaped) {
-  for (size_t at = 0; (at = text.find('$', at)) != std::string::npos; at += escaped.size())
-    text.replace(at, 1, escaped);
+std::string WithoutDollars(std::string text) {
+  constexpr std::string_view kEscaped = "\\u0024";  // in JSON
+  for (size_t at = 0; (at = text.find('$', at)) != std::string::npos; at += kEscaped.size())
+    text.replace(at, 1, kEscaped);
   return text;
 }
 
 Value GeneratorCommand(const GeneratorSettings& settings, Value words) {
-  const auto basic = std::ranges::find_if(settings.requests, &TrafficRequest::is_basic);
-  const std::string path = basic == settings.requests.end()    ? "/"
-                           : basic->protocol == Protocol::kTcp ? ""
-                                                               : basic->path;
   for (const std::string& word :
        {std::string("chaos"), std::string("traffic"), "--address=" + settings.address, "--host=" + settings.host,
-        "--path=" + WithoutDollars(path, "$$"), "--rate=" + std::to_string(settings.rate),
-        "--request-timeout=" + FormatDuration(settings.timeout)}) {
+        "--rate=" + std::to_string(settings.rate), "--request-timeout=" + FormatDuration(settings.timeout)}) {
     words = words.Append(word);
   }
   return words;
@@ -132,7 +128,7 @@ Value TrafficPodManifest(const TrafficRoute& route, const TrafficPlacement& plac
   const TrafficSpec& traffic = route.spec;
   const GeneratorSettings settings = SettingsFor(route, placement);
   const Value pod = *api::ParseYaml(kTrafficPod);
-  const std::string extras = WithoutDollars(api::ToJson(settings.Extras()), "\\u0024");
+  const std::string extras = WithoutDollars(api::ToJson(settings.Extras()));
   Value container = pod["spec"]["containers"][0]
                         .With("image", traffic.image)
                         .With("command", GeneratorCommand(settings, Arr({"kubeproof"})))

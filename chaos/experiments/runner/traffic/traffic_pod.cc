@@ -42,9 +42,7 @@ client::ObjectRef TrafficPod::ref() const { return client::RefTo(client::kPods, 
 
 Status TrafficPod::Start(const std::vector<Objective>& objectives, const ReadVariable& read) {
   if (Status launched = Launch(read); !launched.ok()) return launched;
-  if (Status able = CheckGeneration(objectives); !able.ok()) return able;
-  const auto basic = std::ranges::find_if(route_.requests, &TrafficRequest::is_basic);
-  request_ = log_.request.value_or(log_.batches.front().generation < 3 ? *basic : route_.requests.front());
+  request_ = log_.request.value_or(route_.requests.front());
   return MeasureBaseline(objectives);
 }
 
@@ -63,7 +61,9 @@ Status TrafficPod::Launch(const ReadVariable& read) {
             "no request works without any fault (" + log_.refusal +
                 "); check the port, the path, credentials and NetworkPolicies, or run a client's command"};
   }
-  return Status::Ok();
+  if (!log_.batches.front().is_too_old) return Status::Ok();
+  return {Code::kFailedPrecondition,
+          "the image " + spec().image + " is too old; `kubeproof chaos agent install` builds a new one"};
 }
 
 Status TrafficPod::Create(const ReadVariable& read) {
@@ -80,18 +80,6 @@ Status TrafficPod::Create(const ReadVariable& read) {
     if (!made.ok()) return made.status();
   }
   return Status::Ok();
-}
-
-Status TrafficPod::CheckGeneration(const std::vector<Objective>& objectives) const {
-  const bool needs_more = std::ranges::none_of(route_.requests, &TrafficRequest::is_basic) || !spec().headers.empty() ||
-                          !spec().header_secret.empty() || !spec().header_variables.empty() ||
-                          spec().connections == "persistent" || !objectives.empty();
-  const int generation = log_.batches.front().generation;
-  if (generation >= (!spec().expected.empty() || spec().IsNumbered() ? 4 : needs_more ? 3 : 1)) return Status::Ok();
-  return {Code::kFailedPrecondition,
-          "the image " + spec().image + " is of an earlier release, which " +
-              (generation < 3 ? "sends only plain GET requests" : "neither numbers requests nor reads responses") +
-              "; `kubeproof chaos agent install` builds a new one"};
 }
 
 Status TrafficPod::MeasureBaseline(const std::vector<Objective>& objectives) {
@@ -189,7 +177,7 @@ std::vector<reports::TimelineEntry> TrafficPod::TimelineSince(Time from, Time or
   std::vector<reports::TimelineEntry> entries;
   for (const TrafficBatch& batch : BatchesBetween(from, Time::max())) {
     std::string detail = std::to_string(batch.failed) + " failed";
-    const Duration p99 = batch.generation < 3 ? batch.slowest : batch.latencies.Percentile(99);
+    const Duration p99 = batch.latencies.Percentile(99);
     if (batch.failed < batch.requests) detail += ", p99 " + std::to_string(Millis(p99 + 999us)) + " ms";
     if (batch.failed > 0) detail += ": " + batch.error;
     entries.push_back({std::max(started_ + batch.from - origin, Duration(0)), "traffic " + spec().name,

@@ -68,7 +68,6 @@ class TrafficPod {
  private:
   Status Create(const ReadVariable& read);
   Status MeasureBaseline(const std::vector<Objective>& objectives);
-  Status CheckGeneration(const std::vector<Objective>& objectives) const;
   std::span<const TrafficBatch> BatchesBetween(Time from, Time to) const;
   void RequestLog(const client::ObjectDone& done);
   Status TakeLog(const api::Value& response);

@@ -54,12 +54,9 @@ another line
   EXPECT_EQ(measured.error, "refused");
 }
 
-TEST(Measure, RecognizesTheLogsOfEarlierReleases) {
-  const auto generation = [](const std::string& line) { return Measure(TrafficLog::Parse(line).batches).generation; };
-  EXPECT_EQ(generation(R"({"toMs": 1000, "results": ".."})"), 1);
-  EXPECT_EQ(generation(R"({"toMs": 1000, "results": "..", "redirects": 0})"), 2);
-  EXPECT_EQ(generation(TrafficBatch{0s, 1s, ".."}.ToLine()), 4);
-  EXPECT_EQ(generation(R"({"toMs": 1000, "results": "..", "redirects": 0, "requests": 2})"), 3);
+TEST(TrafficLog, RecognizesAGeneratorThatIsTooOld) {
+  EXPECT_TRUE(TrafficLog::Parse(R"({"toMs": 1000, "results": "..", "requests": 2})").batches.front().is_too_old);
+  EXPECT_FALSE(TrafficLog::Parse(TrafficBatch{0s, 1s, ".."}.ToLine()).batches.front().is_too_old);
 }
 
 TEST(Latencies, AreExactToTwoPercent) {
