@@ -19,11 +19,6 @@ std::vector<double> Measure::Judged() const {
   return ratios;
 }
 
-bool Measure::Met() const {
-  const double median = Median(Judged());
-  return target == Target::kAtLeast ? median >= wanted : median < wanted;
-}
-
 namespace {
 
 double CpuSecondsUsedBy(int who) {

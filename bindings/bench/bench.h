@@ -1,4 +1,4 @@
-// Measurements of the project itself: what `kubeproof bench` prints. Nothing asserts them.
+// Measurements of the project itself: what `kubeproof tool bench` prints. Nothing asserts them.
 #pragma once
 
 #include <string>
@@ -29,24 +29,18 @@ struct BenchOptions {
   MachineLimits limits;
 };
 
-enum class Target : unsigned char { kNone, kAtLeast, kBelow };
-
 // One figure of a bench, as often as it was measured.
 struct Measure {
   std::string what;
   std::string unit;  // "s", "MB", "x real time"
-  Target target = Target::kNone;
-  double wanted = 0;
   std::vector<double> rounds;
-  // The peer's, of the same rounds; the target is then one of the ratio of ours to its.
+  // The peer's, of the same rounds.
   std::vector<double> peer;
   double limit = 0;         // the best figure that this machine allows, or 0 if there is no simple one
   bool is_context = false;  // it describes a peer or the load, so it cannot be a regression
 
-  // What the target is about: the rounds, or their ratios to the peer's.
+  // The rounds, or their ratios to the peer's.
   std::vector<double> Judged() const;
-  // By the median.
-  bool Met() const;
 };
 
 double Median(std::vector<double> values);

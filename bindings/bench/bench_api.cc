@@ -73,7 +73,7 @@ class ApiRound {
     }
     Watches();
     const double megabytes = ProportionalSetSize(plane_.server_pid()) + ProportionalSetSize(plane_.store_pid());
-    rates_.push_back({"memory with " + std::to_string(pods_) + " pods", "MB", Target::kNone, 0, {megabytes}});
+    rates_.push_back({"memory with " + std::to_string(pods_) + " pods", "MB", {megabytes}});
     rates_.insert(rates_.end(), costs_.begin(), costs_.end());
     return status_.ok() ? Result<Measures>(rates_) : status_;
   }
@@ -148,12 +148,12 @@ class ApiRound {
       return;
     }
     const auto count = static_cast<double>(*done);
-    rates_.push_back({what, "/s", Target::kNone, 0, {count / Seconds(plane_.env().Now() - begin)}});
+    rates_.push_back({what, "/s", {count / Seconds(plane_.env().Now() - begin)}});
     const double bytes = static_cast<double>(load_.received_bytes() - bytes_before) / count;
     const double plain =
         in_flight.writes ? limits_.OfWrites(in_flight.count, bytes) : limits_.OfReads(in_flight.count, bytes);
     rates_.back().limit = std::min(plain, limits_.OfTls(Cores(), bytes));
-    costs_.push_back({"CPU time: " + what, "us", Target::kNone, 0, {1e6 * (cpu() - cpu_before) / count}});
+    costs_.push_back({"CPU time: " + what, "us", {1e6 * (cpu() - cpu_before) / count}});
   }
 
   const int64_t pods_;
@@ -190,12 +190,7 @@ Result<Measures> BenchApi(const BenchOptions& options) {
     const std::string apiserver = options.stock.release.PathOf(fixtures::StockComponent::kApiserver);
     const Result<Measures> peer = MeasureApi(options, {.etcd = options.etcd, .apiserver = apiserver});
     if (!peer.ok()) return Status(peer.status().code(), "kube-apiserver: " + peer.status().message());
-    for (size_t row = 0; row < all.size(); ++row) {
-      Measure& measure = all[row];
-      measure.peer.push_back((*peer)[row].rounds[0]);
-      measure.target = measure.unit == "/s" ? Target::kAtLeast : Target::kBelow;
-      measure.wanted = measure.unit == "/s" ? 10 : measure.unit == "MB" ? 0.12 : 0.1;
-    }
+    for (size_t row = 0; row < all.size(); ++row) all[row].peer.push_back((*peer)[row].rounds[0]);
   }
   return all;
 }

@@ -129,9 +129,7 @@ Status MeasureAll(const BenchOptions& options, const std::string& folder, Measur
   Peer peer(folder);
   const Status built = peer.Build(seconds);
   if (!built.ok()) std::fprintf(stderr, "cel-go: not run: %s\n", built.message().c_str());
-  for (const char* expression : kExpressions) {
-    measures.push_back({expression, "us", built.ok() ? Target::kBelow : Target::kNone, 1, {}, {}});
-  }
+  for (const char* expression : kExpressions) measures.push_back({expression, "us"});
   for (int i = 0; i < options.rounds; ++i) {
     for (Measure& measure : measures) {
       const Result<double> cost = CostOf(measure.what, seconds);

@@ -126,11 +126,11 @@ std::optional<CallCosts> MeasureCalls(Interception by, int series) {
 Result<Measures> BenchChaos(const BenchOptions& options) {
   const auto experiment = chaos::Experiment::Parse(kTenFaults);
   if (!experiment.ok()) return experiment.status();
-  Measures measures = {{"10 s, 10 faults, 50 requests a second", "seeds/core-s", Target::kNone, 0, {}},
-                       {"seccomp: a call that is hit", "us more", Target::kBelow, 5, {}},
-                       {"seccomp: another call", "us more", Target::kBelow, 0.2, {}},
-                       {"ptrace: a call that is hit", "us more", Target::kBelow, 5, {}},
-                       {"ptrace: another call", "us more", Target::kBelow, 0.2, {}}};
+  Measures measures = {{"10 s, 10 faults, 50 requests a second", "seeds/core-s"},
+                       {"seccomp: a call that is hit", "us more"},
+                       {"seccomp: another call", "us more"},
+                       {"ptrace: a call that is hit", "us more"},
+                       {"ptrace: another call", "us more"}};
   const uint64_t seeds = options.quick ? 1 : 16;
   for (int round = 0; round < options.rounds; ++round) {
     const auto speed = SeedsASecond(*experiment, (2 + static_cast<uint64_t>(round)) * 16, seeds);

@@ -25,23 +25,22 @@ struct Row {
   size_t clients;
   double crashed;
   enum Fault : unsigned char { kGood, kStale, kUnwritten } fault;
-  double most_ms;
   size_t histories = 1;
 };
 
 constexpr Row kRows[] = {
-    {"100 register histories of 150 operations", "register", 150, 5, 0.05, Row::kGood, 2, 100},
-    {"register, 10k operations", "register", 10'000, 10, 0, Row::kGood, 20},
-    {"register, 10k operations, a read of nothing", "register", 10'000, 10, 0, Row::kUnwritten, 20},
-    {"register, 100k operations, 1% crashed", "register", 100'000, 10, 0.01, Row::kGood, 300},
-    {"register, 100k, 1% crashed, a read of nothing", "register", 100'000, 10, 0.01, Row::kUnwritten, 300},
-    {"kv, 10k operations", "kv", 10'000, 10, 0, Row::kGood, 20},
-    {"kv, 10k operations, a stale read", "kv", 10'000, 10, 0, Row::kStale, 20},
-    {"fifo queue, 10k operations", "fifo-queue", 10'000, 10, 0, Row::kGood, 50},
-    {"fifo queue, 100k operations", "fifo-queue", 100'000, 10, 0, Row::kGood, 500},
-    {"append list, 10k operations, 1% crashed", "append-list", 10'000, 10, 0.01, Row::kGood, 100},
-    {"50 clients on a register, 1k operations", "register", 1'000, 50, 0, Row::kGood, 300},
-    {"50 clients on one, 1k, a read of nothing", "register", 1'000, 50, 0, Row::kUnwritten, 300},
+    {"100 register histories of 150 operations", "register", 150, 5, 0.05, Row::kGood, 100},
+    {"register, 10k operations", "register", 10'000, 10, 0, Row::kGood},
+    {"register, 10k operations, a read of nothing", "register", 10'000, 10, 0, Row::kUnwritten},
+    {"register, 100k operations, 1% crashed", "register", 100'000, 10, 0.01, Row::kGood},
+    {"register, 100k, 1% crashed, a read of nothing", "register", 100'000, 10, 0.01, Row::kUnwritten},
+    {"kv, 10k operations", "kv", 10'000, 10, 0, Row::kGood},
+    {"kv, 10k operations, a stale read", "kv", 10'000, 10, 0, Row::kStale},
+    {"fifo queue, 10k operations", "fifo-queue", 10'000, 10, 0, Row::kGood},
+    {"fifo queue, 100k operations", "fifo-queue", 100'000, 10, 0, Row::kGood},
+    {"append list, 10k operations, 1% crashed", "append-list", 10'000, 10, 0.01, Row::kGood},
+    {"50 clients on a register, 1k operations", "register", 1'000, 50, 0, Row::kGood},
+    {"50 clients on one, 1k, a read of nothing", "register", 1'000, 50, 0, Row::kUnwritten},
 };
 
 std::vector<Operation> Draw(const Row& row, uint64_t seed) {
@@ -78,7 +77,7 @@ double Milliseconds(runtime::posix::PosixEnv& env, const auto& work) {
 }
 
 Measure MeasureRow(const Row& row, const BenchOptions& options, runtime::posix::PosixEnv& env) {
-  Measure measure{row.what, "ms", Target::kBelow, row.most_ms, {}, {}};
+  Measure measure{row.what, "ms"};
   const ModelKind kind = *linearizability::FindModel(row.model);
   for (int round = 0; round < options.rounds; ++round) {
     std::vector<std::vector<Operation>> histories;
@@ -100,12 +99,11 @@ Measure MeasureRow(const Row& row, const BenchOptions& options, runtime::posix::
 }
 
 Measure MeasureShrink(const BenchOptions& options, runtime::posix::PosixEnv& env) {
-  Measure measure{"a bad kv history of 10k to its core", "ms", Target::kBelow, 10, {}, {}};
+  Measure measure{"a bad kv history of 10k to its core", "ms"};
   const ModelKind kind = *linearizability::FindModel("kv");
   for (int round = 0; round < options.rounds; ++round) {
     const size_t size = options.quick ? 500 : 10'000;
-    std::vector<Operation> operations =
-        Draw({"", "kv", size, 10, 0, Row::kStale, 0}, static_cast<uint64_t>(round) * 1000);
+    std::vector<Operation> operations = Draw({"", "kv", size, 10, 0, Row::kStale}, static_cast<uint64_t>(round) * 1000);
     Spoil(operations, kind, Row::kStale);
     const double without =
         Milliseconds(env, [&] { (void)linearizability::Check(operations, kind, {.shrink = false}); });
@@ -116,7 +114,7 @@ Measure MeasureShrink(const BenchOptions& options, runtime::posix::PosixEnv& env
 }
 
 Measure MeasureTransactions(const BenchOptions& options, runtime::posix::PosixEnv& env) {
-  Measure measure{"list-append transactions", "k/s", Target::kAtLeast, 300, {}, {}};
+  Measure measure{"list-append transactions", "k/s"};
   const size_t count = options.quick ? 1'000 : 300'000;
   for (int round = 0; round < options.rounds; ++round) {
     const std::vector<history::Event> events = checkers::transactions::Draw(

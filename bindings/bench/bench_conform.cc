@@ -58,8 +58,7 @@ Result<Measures> BenchConform(const BenchOptions& options) {
   Result<std::string> folder = fixtures::MakeTemporaryFolder("kubeproof-bench-");
   if (!folder.ok()) return folder.status();
   const std::string name = std::to_string(ids.size()) + " behaviours, ";
-  Measures measures = {{name + "simulator", "s", Target::kBelow, 5, {}},
-                       {name + "local processes", "s", Target::kBelow, 60, {}}};
+  Measures measures = {{name + "simulator", "s"}, {name + "local processes", "s"}};
   Status failed;
   for (int i = 0; i < options.rounds && failed.ok(); ++i) {
     for (size_t which : {0, 1}) {

@@ -167,10 +167,10 @@ Result<Measures> BenchCustom(const BenchOptions& options) {
   const int64_t objects = options.quick ? 200 : 20'000;
   // The API machinery of Kubernetes 1.37 on etcd created 447 objects a second here, for 3.4 ms of its processor time
   // each. The targets are five times as many for a tenth.
-  Measure time{std::to_string(kinds) + " definitions until all are served", "s", Target::kBelow, 2, {}};
-  Measure memory{"API server with them, proportional set", "MB", Target::kBelow, 150, {}};
-  Measure rate{"custom objects created, 64 clients", "/s", Target::kAtLeast, 2235, {}};
-  Measure cpu{"API server's processor time of each", "ms", Target::kBelow, 0.34, {}};
+  Measure time{std::to_string(kinds) + " definitions until all are served", "s"};
+  Measure memory{"API server with them, proportional set", "MB"};
+  Measure rate{"custom objects created, 64 clients", "/s"};
+  Measure cpu{"API server's processor time of each", "ms"};
   for (int i = 0; i < options.rounds; ++i) {
     auto plane = ControlPlane::Make(true);
     if (!plane.ok()) return plane.status();

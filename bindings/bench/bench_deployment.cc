@@ -74,7 +74,7 @@ Result<Measures> BenchDeployment(const BenchOptions& options) {
   if (Status ready = (*cluster)->AwaitReady(60s); !ready.ok()) return ready;
   RunningPods pods;
   const auto watch = (*cluster)->client().Watch({kPods, "default", "", ""}, {.send_initial_events = true}, &pods);
-  Measure time{std::to_string(replicas) + " pods to all Running, 3 nodes", "s", Target::kBelow, 1, {}};
+  Measure time{std::to_string(replicas) + " pods to all Running, 3 nodes", "s"};
   for (int i = 0; i < options.rounds; ++i) {
     Result<double> seconds = OneRound(**cluster, pods, replicas);
     if (!seconds.ok()) return seconds.status();

@@ -136,12 +136,12 @@ Result<Measures> BenchDns(const BenchOptions& options) {
   const auto unbound = StartUnbound(**cluster, free_port, services);
   if (!unbound.ok()) return unbound.status();
   const Server peer{(*unbound)->pid(), free_port};
-  Measure answers{"queries by dnsperf", "/s", Target::kAtLeast, 34000, {}};
-  Measure lost{"queries without an answer", "%", Target::kNone, 0, {}};
-  Measure peers{"unbound's queries", "/s", Target::kNone, 0, {}};
-  Measure ratio{"queries, ratio to unbound's", "x", Target::kNone, 0, {}};
-  Measure cpu{"CPU per query", "us", Target::kNone, 0, {}};
-  Measure peers_cpu{"unbound's CPU per query", "us", Target::kNone, 0, {}};
+  Measure answers{"queries by dnsperf", "/s"};
+  Measure lost{"queries without an answer", "%"};
+  Measure peers{"unbound's queries", "/s"};
+  Measure ratio{"queries, ratio to unbound's", "x"};
+  Measure cpu{"CPU per query", "us"};
+  Measure peers_cpu{"unbound's CPU per query", "us"};
   peers.is_context = peers_cpu.is_context = true;
   for (int round = 0; round < options.rounds; ++round) {
     const auto own = Press(**cluster, *ours, questions, seconds);

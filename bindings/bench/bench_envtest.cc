@@ -6,8 +6,8 @@
 namespace kp::cli {
 
 Result<Measures> BenchEnvtest(const BenchOptions& options) {
-  Measure time{"exec of etcd to a list of kube-apiserver", "s", Target::kBelow, 0.3, {}};
-  Measure memory{"proportional set size of both", "MB", Target::kNone, 0, {}};
+  Measure time{"exec of etcd to a list of kube-apiserver", "s"};
+  Measure memory{"proportional set size of both", "MB"};
   for (int i = 0; i < options.rounds; ++i) {
     auto plane = ControlPlane::Make(false);
     if (!plane.ok()) return plane.status();

@@ -50,9 +50,8 @@ double DrawsPerSecond(const Generator& generator, int calls) {
 
 Result<Measures> BenchGenerators(const BenchOptions& options) {
   const int calls = options.quick ? 10'000 : 1'000'000;
-  Measures measures = {
-      {.what = "mixed reads and writes, 10 clients", .unit = "draws/s", .target = Target::kAtLeast, .wanted = 1e6},
-      {.what = "Kubernetes-shaped traffic, 10 clients", .unit = "draws/s", .target = Target::kAtLeast, .wanted = 1e6}};
+  Measures measures = {{.what = "mixed reads and writes, 10 clients", .unit = "draws/s"},
+                       {.what = "Kubernetes-shaped traffic, 10 clients", .unit = "draws/s"}};
   for (int round = 0; round < options.rounds; ++round) {
     measures[0].rounds.push_back(DrawsPerSecond(Registers(), calls));
     measures[1].rounds.push_back(DrawsPerSecond(KubernetesTraffic(), calls));

@@ -126,7 +126,7 @@ Status MeasureRollout(ProcessCluster& cluster, int64_t port, int version, Measur
 
 Result<Measures> MeasureRollouts(ProcessCluster& cluster, int rounds) {
   Measure requests{.what = "requests during a rollout, 1,000/s", .is_context = true};
-  Measure errors{"errors among them", "", Target::kBelow, 1, {}};
+  Measure errors{"errors among them", ""};
   Status status = RollOut(cluster, 0);
   if (!status.ok()) return status;
   const auto port = ExposeApp(cluster, "rolling");
@@ -151,9 +151,9 @@ Result<Measures> MeasureIngress(ProcessCluster& cluster, const BenchOptions& opt
   const auto nginx = StartInNetwork(cluster, cluster.WireNetwork(), kNginx, *arguments, folder + "/nginx.log");
   if (!nginx.ok()) return nginx.status();
   if (const auto exposed = ExposeApp(cluster, "single"); !exposed.ok()) return exposed.status();
-  Measure own{"Ingress: requests per core", "/s", Target::kNone, 0, {}};
+  Measure own{"Ingress: requests per core", "/s"};
   Measure peers{.what = "nginx: requests per core", .unit = "/s", .is_context = true};
-  Measure ratio{"requests per core, ratio to nginx", "x", Target::kAtLeast, 1, {}};
+  Measure ratio{"requests per core, ratio to nginx", "x"};
   const int seconds = options.quick ? 1 : 3;
   for (int round = 0; round < options.rounds; ++round) {
     const auto ours = RequestsPerCore(cluster, cluster.Pids().at("ingress-0"), "80", seconds);

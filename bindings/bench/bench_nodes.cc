@@ -59,12 +59,11 @@ Result<Cost> StockRound(const Load& load, const BenchOptions& bench) {
   return OneRound(load, options);
 }
 
-Result<Measures> Measured(const BenchOptions& options, const Load& load, double wanted_rate, double wanted_megabytes) {
+Result<Measures> Measured(const BenchOptions& options, const Load& load) {
   const std::string what = std::to_string(load.pods()) + " pods to Running, " + std::to_string(load.nodes) + " nodes";
-  Measure rate{what, "pods/s", Target::kAtLeast, wanted_rate, {}};
-  Measure cpu{"processor time of each, all processes", "ms", Target::kNone, 0, {}};
-  Measure memory{"proportional set size of all processes", "MB", Target::kBelow, wanted_megabytes, {}};
-  if (wanted_megabytes == 0) memory.target = Target::kNone;
+  Measure rate{what, "pods/s"};
+  Measure cpu{"processor time of each, all processes", "ms"};
+  Measure memory{"proportional set size of all processes", "MB"};
   for (int i = 0; i < options.rounds; ++i) {
     const Result<Cost> round = OneRound(load, {});
     if (!round.ok()) return round.status();
@@ -74,7 +73,6 @@ Result<Measures> Measured(const BenchOptions& options, const Load& load, double 
     if (!options.stock.Has(fixtures::StockComponent::kScheduler)) continue;
     const Result<Cost> peer = StockRound(load, options);
     if (!peer.ok()) return Status(peer.status().code(), "the stock control plane: " + peer.status().message());
-    rate.wanted = 10;
     rate.peer.push_back(peer->pods_a_second);
     cpu.peer.push_back(peer->milliseconds);
     memory.peer.push_back(peer->megabytes);
@@ -88,7 +86,7 @@ constexpr Load kQuick = {.nodes = 101, .deployments = 2, .pods_of_each = 100};
 }  // namespace
 
 Result<Measures> BenchNodes(const BenchOptions& options) {
-  return Measured(options, options.quick ? kQuick : Load{1000, 1, 10'000}, 1000, 0);
+  return Measured(options, options.quick ? kQuick : Load{1000, 1, 10'000});
 }
 
 // The largest cluster that Kubernetes is made for: https://kubernetes.io/docs/setup/best-practices/cluster-large/
@@ -98,7 +96,7 @@ Result<Measures> BenchScale(const BenchOptions& options) {
   const int pods = options.pods > 0 ? static_cast<int>(options.pods) : kScalePods;
   const Load load = {
       .nodes = std::max(pods / 30, kQuick.nodes), .deployments = (pods + 249) / 250, .pods_of_each = 250};
-  return Measured(alone, options.quick ? kQuick : load, 2520, 2500);
+  return Measured(alone, options.quick ? kQuick : load);
 }
 
 }  // namespace kp::cli

@@ -97,8 +97,8 @@ Status Isolate(ProcessCluster& cluster, const std::string& ip) {
 Result<Measures> MeasurePolicies(ProcessCluster& cluster, const BenchOptions& options) {
   const int count = options.quick ? 50 : 1000;
   const std::string size = std::to_string(count) + " policies and pods: ";
-  Measure first{size + "first sync", "s", Target::kBelow, 1, {}};
-  Measure change{size + "one change", "ms", Target::kBelow, 10, {}};
+  Measure first{size + "first sync", "s"};
+  Measure change{size + "one change", "ms"};
   for (int round = 0; round < options.rounds; ++round) {
     if (Status synced = MeasureSync(cluster.env(), count, first, change); !synced.ok()) return synced;
   }
@@ -107,8 +107,8 @@ Result<Measures> MeasurePolicies(ProcessCluster& cluster, const BenchOptions& op
   const auto isolated = StartWebPod(cluster, "isolated", "node-2");
   if (!isolated.ok()) return isolated.status();
   if (Status status = Isolate(cluster, *isolated); !status.ok()) return status;
-  Measure plain{"connect without a policy, p50", "us", Target::kNone, 0, {}};
-  Measure added{"added by a policy, 20 pairs", "us", Target::kNone, 0, {}};
+  Measure plain{"connect without a policy, p50", "us"};
+  Measure added{"added by a policy, 20 pairs", "us"};
   for (int pair = 0; pair < kPairs; ++pair) {
     const auto without = ConnectTime(cluster, *open + ":80", options.quick ? 10 : 200);
     const auto with = ConnectTime(cluster, *isolated + ":80", options.quick ? 10 : 200);
@@ -116,11 +116,6 @@ Result<Measures> MeasurePolicies(ProcessCluster& cluster, const BenchOptions& op
     plain.rounds.push_back(*without);
     added.rounds.push_back(*with - *without);
   }
-  // The noise is the range of the middle half of the pairs without a policy.
-  std::vector<double> sorted = plain.rounds;
-  std::ranges::sort(sorted);
-  added.target = Target::kBelow;
-  added.wanted = sorted[kPairs * 3 / 4] - sorted[kPairs / 4];
   return Measures{first, change, plain, added};
 }
 

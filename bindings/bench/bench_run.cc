@@ -56,11 +56,11 @@ Result<double> CostOfJudging(Shape shape) {
 }  // namespace
 
 Result<Measures> BenchRun(const BenchOptions& options) {
-  Measure one{"register, 1 member, 10 clients", "ops/core-s", Target::kAtLeast, 10'000, {}};
-  Measure three{"register, 3 members, 10 clients", "ops/core-s", Target::kAtLeast, 10'000, {}};
-  Measure faulted{"the same, a leader killed every 4 s", "ops/core-s", Target::kNone, 0, {}};
-  Measure judged{"linearizability of it", "ops/core-s", Target::kNone, 0, {}};
-  Measure online{"judged while it runs, more processor time", "%", Target::kBelow, 10, {}};
+  Measure one{"register, 1 member, 10 clients", "ops/core-s"};
+  Measure three{"register, 3 members, 10 clients", "ops/core-s"};
+  Measure faulted{"the same, a leader killed every 4 s", "ops/core-s"};
+  Measure judged{"linearizability of it", "ops/core-s"};
+  Measure online{"judged while it runs, more processor time", "%"};
   const Duration time = options.quick ? Duration(200ms) : Duration(10s);
   for (int i = 0; i < options.rounds; ++i) {
     const auto seed = static_cast<uint64_t>(i) + 1;

@@ -167,17 +167,16 @@ std::vector<Row> Rows(bool quick) {
   const Size near = quick ? Size{200, 20, 200} : Size{5000, 5000, 5000};
   const std::string nodes = std::to_string(size.nodes) + " nodes, ";
   const std::string name = nodes + std::to_string(size.pods) + " pods";
-  const auto row = [&](std::string_view part, const std::string& what, double wanted, std::function<double()> run) {
-    const Target target = wanted == 0 ? Target::kNone : Target::kAtLeast;
-    return Row{part, {what, "pods/s", target, wanted, {}}, std::move(run)};
+  const auto row = [&](std::string_view part, const std::string& what, std::function<double()> run) {
+    return Row{part, {what, "pods/s"}, std::move(run)};
   };
   return {
-      row("basic", name + ", sampling nodes", 8100, [=] { return PodsPerSecond(size, Pod); }),
-      row("basic", name + ", all nodes", 0, [=] { return PodsPerSecond(size, Pod, false); }),
-      row("basic", name + ", of a ReplicaSet", 0, [=] { return PodsPerSecond(size, OfReplicaSet); }),
-      row("affinity", nodes + "required anti-affinity by node", 1000, [=] { return PodsPerSecond(apart, Avoiding); }),
-      row("affinity", nodes + "required affinity by zone", 1000, [=] { return PodsPerSecond(near, Joining); }),
-      row("preemption", nodes + "each pod preempts others", 1000, [=] { return PreemptionsPerSecond(size); }),
+      row("basic", name + ", sampling nodes", [=] { return PodsPerSecond(size, Pod); }),
+      row("basic", name + ", all nodes", [=] { return PodsPerSecond(size, Pod, false); }),
+      row("basic", name + ", of a ReplicaSet", [=] { return PodsPerSecond(size, OfReplicaSet); }),
+      row("affinity", nodes + "required anti-affinity by node", [=] { return PodsPerSecond(apart, Avoiding); }),
+      row("affinity", nodes + "required affinity by zone", [=] { return PodsPerSecond(near, Joining); }),
+      row("preemption", nodes + "each pod preempts others", [=] { return PreemptionsPerSecond(size); }),
   };
 }
 

@@ -98,11 +98,11 @@ Ready MakeCluster(uint64_t seed, bool quick) {
 }
 
 Status MeasureIdle(const BenchOptions& options, const runtime::Env& clock, Measures& measures) {
-  Measure speed{"idle, 3 members, 10 nodes", "x real time", Target::kAtLeast, 1000, {}};
-  Measure cpu{"idle, CPU per virtual second", "ms", Target::kNone, 0, {}};
-  Measure messages{"idle, messages per virtual second", "", Target::kNone, 0, {}};
-  Measure bytes{"idle, bytes per virtual second", "kB", Target::kNone, 0, {}};
-  Measure events{"idle, events per virtual second", "", Target::kNone, 0, {}};
+  Measure speed{"idle, 3 members, 10 nodes", "x real time"};
+  Measure cpu{"idle, CPU per virtual second", "ms"};
+  Measure messages{"idle, messages per virtual second", ""};
+  Measure bytes{"idle, bytes per virtual second", "kB"};
+  Measure events{"idle, events per virtual second", ""};
   for (int i = 0; i < options.rounds; ++i) {
     Ready made = MakeCluster(static_cast<uint64_t>(i) + 1, options.quick);
     if (made.cluster == nullptr) return made.status;
@@ -118,14 +118,14 @@ Status MeasureIdle(const BenchOptions& options, const runtime::Env& clock, Measu
 }
 
 Status MeasureLoaded(const BenchOptions& options, const runtime::Env& clock, Measures& measures) {
-  Measure calm{"20 pod changes/s, CPU per virtual second", "ms", Target::kNone, 0, {}};
-  Measure speed{"20 pod changes/s, a fault a second", "x real time", Target::kAtLeast, 50, {}};
-  Measure cpu{"loaded, CPU per virtual second", "ms", Target::kNone, 0, {}};
-  Measure operations{"loaded, pod changes that succeeded", "per core-s", Target::kNone, 0, {}};
-  Measure faults{"loaded, faults", "per core-s", Target::kNone, 0, {}};
-  Measure messages{"loaded, messages per virtual second", "", Target::kNone, 0, {}};
-  Measure bytes{"loaded, bytes per virtual second", "kB", Target::kNone, 0, {}};
-  Measure events{"loaded, events per virtual second", "", Target::kNone, 0, {}};
+  Measure calm{"20 pod changes/s, CPU per virtual second", "ms"};
+  Measure speed{"20 pod changes/s, a fault a second", "x real time"};
+  Measure cpu{"loaded, CPU per virtual second", "ms"};
+  Measure operations{"loaded, pod changes that succeeded", "per core-s"};
+  Measure faults{"loaded, faults", "per core-s"};
+  Measure messages{"loaded, messages per virtual second", ""};
+  Measure bytes{"loaded, bytes per virtual second", "kB"};
+  Measure events{"loaded, events per virtual second", ""};
   for (int i = 0; i < options.rounds; ++i) {
     Ready made = MakeCluster(static_cast<uint64_t>(i) + 1, options.quick);
     if (made.cluster == nullptr) return made.status;

@@ -32,31 +32,6 @@ class Figures {
   std::vector<Row> rows_;
 };
 
-struct Wanted {
-  const char* what;
-  Target target;
-  double ratio;
-};
-
-// Ratios to etcd 3.7 that the project has set itself.
-constexpr Wanted kWanted[] = {
-    {"CPU per put, 1 member, 64 clients", Target::kBelow, 0.20},
-    {"puts, 1 member, 64 clients", Target::kAtLeast, 5},
-    {"puts, 1 member, 256 clients", Target::kAtLeast, 5},
-    {"p99 put, 1 member, 64 clients", Target::kBelow, 0.4},
-    {"p50 put, 1 member, 1 client", Target::kBelow, 0.5},
-    {"bytes per put, 1 member, 64 clients", Target::kBelow, 0.6},
-    {"resident memory after the puts", Target::kBelow, 0.4},
-    {"restart CPU", Target::kBelow, 0.3},
-    {"puts, 3 members, 64 clients", Target::kAtLeast, 5},
-    {"CPU per put, 3 members, 64 clients", Target::kBelow, 0.18},
-    {"p50 put, 3 members, 1 client", Target::kBelow, 0.4},
-    {"CPU per read, 3 members, 64 clients", Target::kBelow, 0.20},
-    {"p50 read, 3 members, 1 client", Target::kBelow, 0.3},
-    {"watch CPU per event, 1000 watchers", Target::kBelow, 0.15},
-    {"watch events, 1000 watchers", Target::kAtLeast, 5},
-};
-
 class StoreBench {
  public:
   StoreBench(const BenchOptions& options, std::string folder) : options_(options), folder_(std::move(folder)) {}
@@ -197,13 +172,7 @@ class Report {
     for (Measure& measure : measures_) {
       if (measure.what == row.what) return measure;
     }
-    Measure measure{row.what, row.unit, Target::kNone, 0, {}, {}, row.limit};
-    for (const Wanted& wanted : kWanted) {
-      if (row.what != wanted.what) continue;
-      measure.target = wanted.target;
-      measure.wanted = wanted.ratio;
-    }
-    measures_.push_back(std::move(measure));
+    measures_.push_back({.what = row.what, .unit = row.unit, .limit = row.limit});
     return measures_.back();
   }
   Measures measures_;
@@ -231,12 +200,7 @@ Result<Measures> BenchStore(const BenchOptions& options) {
   }
   fixtures::RemoveTemporaryFolder(*folder);
   if (!failed.ok()) return failed;
-  Measures measures = report.Take();
-  // Without a peer there are no ratios to judge.
-  for (Measure& measure : measures) {
-    if (measure.peer.empty()) measure.target = Target::kNone;
-  }
-  return measures;
+  return report.Take();
 }
 
 }  // namespace kp::cli

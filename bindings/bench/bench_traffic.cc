@@ -91,9 +91,9 @@ Result<Rates> MeasureRound(const std::string& directory, const BenchOptions& opt
 Result<Measures> BenchTraffic(const BenchOptions& options) {
   if (Status found = FindHttpPeers(); !found.ok()) return found;
   TakeAllDescriptors();
-  Measure own{"requests of one thread", "/s", Target::kNone, 0, {}};
+  Measure own{"requests of one thread", "/s"};
   Measure peers{.what = "wrk: requests of one thread", .unit = "/s", .is_context = true};
-  Measure ratio{"requests, ratio to wrk", "x", Target::kAtLeast, 0.7, {}};
+  Measure ratio{"requests, ratio to wrk", "x"};
   for (int round = 0; round < options.rounds; ++round) {
     const auto directory = fixtures::MakeTemporaryFolder("kubeproof-bench");
     if (!directory.ok()) return directory.status();

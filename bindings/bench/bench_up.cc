@@ -76,9 +76,9 @@ Result<Round> OneRound(const std::string& folder) {
 Result<Measures> BenchUp(const BenchOptions& options) {
   Result<std::string> folder = fixtures::MakeTemporaryFolder("kubeproof-bench-");
   if (!folder.ok()) return folder.status();
-  Measure time{"exec to a Ready node, 1 member, 1 node", "s", Target::kBelow, 0.15, {}};
-  Measure memory{"proportional set size of all processes", "MB", Target::kBelow, 50, {}};
-  Measure processes{"processes", "", Target::kNone, 0, {}};
+  Measure time{"exec to a Ready node, 1 member, 1 node", "s"};
+  Measure memory{"proportional set size of all processes", "MB"};
+  Measure processes{"processes", ""};
   Status failed;
   for (int i = 0; i < options.rounds && failed.ok(); ++i) {
     Result<Round> round = OneRound(*folder);

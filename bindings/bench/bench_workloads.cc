@@ -67,8 +67,8 @@ Result<Measures> BenchJobs(const BenchOptions& options) {
   const int nodes = options.quick ? 2 : 200;
   const int jobs = options.quick ? 10 : 1000;
   const std::string what = std::to_string(jobs) + " Jobs of one pod each to Complete";
-  Measure time{what + ", " + std::to_string(nodes) + " nodes", "s", Target::kBelow, 5, {}};
-  Measure cpu{"processor time of each, all processes", "ms", Target::kNone, 0, {}};
+  Measure time{what + ", " + std::to_string(nodes) + " nodes", "s"};
+  Measure cpu{"processor time of each, all processes", "ms"};
   for (int i = 0; i < options.rounds; ++i) {
     const Result<JobsCost> cost = CompleteJobs(nodes, jobs);
     if (!cost.ok()) return cost.status();
@@ -80,7 +80,7 @@ Result<Measures> BenchJobs(const BenchOptions& options) {
 
 Result<Measures> BenchStatefulSet(const BenchOptions& options) {
   const int replicas = options.quick ? 3 : 50;
-  Measure time{"StatefulSet of " + std::to_string(replicas) + " to Ready, real containers", "s", Target::kBelow, 3, {}};
+  Measure time{"StatefulSet of " + std::to_string(replicas) + " to Ready, real containers", "s"};
   for (int i = 0; i < options.rounds; ++i) {
     const Result<double> seconds = StartStatefulSet(replicas);
     if (!seconds.ok()) return seconds.status();

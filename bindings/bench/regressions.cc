@@ -12,7 +12,6 @@ constexpr size_t kFewestRounds = 3;
 constexpr double kSmallestChange = 0.05;
 
 bool IsMoreBetter(const Measure& measure) {
-  if (measure.target != Target::kNone) return measure.target == Target::kAtLeast;
   return measure.unit.ends_with("/s") || measure.unit.ends_with("core-s") || measure.unit.starts_with('x');
 }
 

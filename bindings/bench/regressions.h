@@ -1,4 +1,4 @@
-// `kubeproof bench --compare`: finds the rows that got worse by more than their noise.
+// `kubeproof tool bench --compare`: finds the rows that got worse by more than their noise.
 #pragma once
 
 #include <map>
@@ -19,7 +19,7 @@ struct Regression {
 
 class Baseline {
  public:
-  // Reads the output of `kubeproof bench -o json`.
+  // Reads the output of `kubeproof tool bench -o json`.
   static Result<Baseline> Parse(std::string_view json);
 
   // Fails if the earlier run measured something else. `default_pods` is 0 for a benchmark that ignores --pods.

@@ -1,4 +1,4 @@
-// The rules of `kubeproof bench --compare`.
+// The rules of `kubeproof tool bench --compare`.
 #include "bindings/bench/regressions.h"
 
 #include <gtest/gtest.h>
@@ -8,8 +8,8 @@ namespace {
 
 constexpr char kEarlier[] = R"({"measures": [{"bench": "api", "what": "gets", "rounds": [100, 90, 110]}]})";
 
-bool IsWorse(const std::string& unit, const std::vector<double>& rounds, Target target = Target::kNone) {
-  return Baseline::Parse(kEarlier)->Compare("api", {"gets", unit, target, 0, rounds}).has_value();
+bool IsWorse(const std::string& unit, const std::vector<double>& rounds) {
+  return Baseline::Parse(kEarlier)->Compare("api", {"gets", unit, rounds}).has_value();
 }
 
 TEST(Baseline, ARowIsWorseIfItsRoundsDoNotOverlapTheEarlierOnes) {
@@ -18,17 +18,17 @@ TEST(Baseline, ARowIsWorseIfItsRoundsDoNotOverlapTheEarlierOnes) {
   EXPECT_FALSE(IsWorse("/s", {200, 210, 220}));
 }
 
-TEST(Baseline, TheTargetOrElseTheUnitSaysWhichDirectionIsWorse) {
+TEST(Baseline, TheUnitSaysWhichDirectionIsWorse) {
   EXPECT_TRUE(IsWorse("ms", {200, 210, 220}));
   EXPECT_FALSE(IsWorse("ms", {50, 60, 70}));
-  EXPECT_TRUE(IsWorse("%", {50, 60, 70}, Target::kAtLeast));
+  EXPECT_TRUE(IsWorse("x", {50, 60, 70}));
 }
 
 TEST(Baseline, RowsThatAreMissingOrHaveFewRoundsAreNotCompared) {
   const Baseline baseline = *Baseline::Parse(kEarlier);
-  EXPECT_TRUE(baseline.CanCompare("api", {"gets", "/s", Target::kNone, 0, {1, 1, 1}}));
-  EXPECT_FALSE(baseline.CanCompare("api", {"gets", "/s", Target::kNone, 0, {1, 1}}));
-  EXPECT_FALSE(baseline.CanCompare("store", {"gets", "/s", Target::kNone, 0, {1, 1, 1}}));
+  EXPECT_TRUE(baseline.CanCompare("api", {"gets", "/s", {1, 1, 1}}));
+  EXPECT_FALSE(baseline.CanCompare("api", {"gets", "/s", {1, 1}}));
+  EXPECT_FALSE(baseline.CanCompare("store", {"gets", "/s", {1, 1, 1}}));
 }
 
 TEST(Baseline, RefusesOtherFiles) {

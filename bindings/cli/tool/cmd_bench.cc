@@ -1,4 +1,4 @@
-// kubeproof bench: how fast the project is on this machine.
+// kubeproof tool bench: how fast the project is on this machine.
 
 #include <algorithm>
 #include <cstdio>
@@ -102,11 +102,6 @@ void PrintRows(const char* bench, const Measures& measures) {
 
 nlohmann::ordered_json ToJson(const char* bench, const Measure& measure) {
   nlohmann::ordered_json row = {{"bench", bench}, {"what", measure.what}, {"unit", measure.unit}};
-  // These two fields remain for the programs that read them.
-  if (measure.target != Target::kNone) {
-    row["target"] = {{measure.target == Target::kBelow ? "below" : "atLeast", measure.wanted}};
-    row["met"] = measure.Met();
-  }
   row["median"] = Median(measure.rounds);
   row["rounds"] = measure.rounds;
   if (measure.limit > 0) row["limit"] = measure.limit;
@@ -202,7 +197,7 @@ std::vector<const Bench*> DefaultBenches(const std::string& kubernetes, const st
   return chosen;
 }
 
-int Usage(const std::string& message) { return Complain("bench", message, kUsage); }
+int Usage(const std::string& message) { return Complain("tool bench", message, kUsage); }
 
 }  // namespace
 
@@ -227,7 +222,7 @@ int RunBench(int argc, char** argv) {
   std::string output;
   std::string kubernetes;
   std::string baseline;
-  Flags flags("bench");
+  Flags flags("tool bench");
   flags.Text("o", &output);
   flags.Integer("rounds", &options.rounds);
   flags.Boolean("quick", &options.quick);
@@ -254,7 +249,7 @@ int RunBench(int argc, char** argv) {
     return Usage("--compare: " + status.message());
   }
   if (Status status = CompleteBenchOptions(kubernetes, chosen, options); !status.ok()) {
-    return Complain("bench", status.message(), kEnvironment);
+    return Complain("tool bench", status.message(), kEnvironment);
   }
   nlohmann::ordered_json rows = nlohmann::ordered_json::array();
   const double load = LoadAverage();
@@ -265,7 +260,7 @@ int RunBench(int argc, char** argv) {
     const Result<Measures> measures = bench->run(chosen_options);
     if (!measures.ok()) {
       const bool is_missing = measures.status().code() == Code::kNotFound;
-      const int code = Complain("bench", std::string(bench->name) + ": " + measures.status().message(),
+      const int code = Complain("tool bench", std::string(bench->name) + ": " + measures.status().message(),
                                 is_missing ? kEnvironment : kFailures);
       // A missing program ends only its own benchmark, unless the user asked for it.
       if (all && kubernetes.empty() && options.etcd.empty() && is_missing) continue;
