@@ -490,10 +490,7 @@ def _explaining_strictness() -> Iterator[None]:
     try:
         yield
     except ApiError as error:
-        if STRICT in error.message:
-            error.args = (f"{error}\nUnknown fields are refused, as in kubectl. Earlier versions of kubeproof let the "
-                          "server drop them; pass strict=False to get that behavior.",)
-        elif UNDECLARED in error.message:
+        if STRICT in error.message or UNDECLARED in error.message:
             error.args = (f"{error}\nUnknown fields are refused, as in kubectl. Pass strict=False to drop them.",)
         raise
 

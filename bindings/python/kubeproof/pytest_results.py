@@ -149,8 +149,7 @@ def _skip_if_unsupported(item: pytest.Item, report: Any, error: Optional[BaseExc
     option = item.config.getoption
     is_chosen = option("--kubeproof-backend") != "sim" or bool(option("--kubeproof-store"))
     if isinstance(error, UnsupportedFault) and not option("--kubeproof-skip-unsupported-faults"):
-        report.sections.append(("kubeproof", "Earlier releases skipped a test whose fault the backend lacks; "
-                                             "--kubeproof-skip-unsupported-faults still does."))
+        report.sections.append(("kubeproof", "To skip such a test instead, pass --kubeproof-skip-unsupported-faults."))
     elif isinstance(error, UnsupportedFault) or (is_chosen and isinstance(error, Unsupported)):
         report.outcome = "skipped"
         report.longrepr = (str(item.path), (item.location[1] or 0) + 1, f"Skipped: {error}")

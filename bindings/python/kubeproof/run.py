@@ -100,7 +100,7 @@ class Run:
         verdict = checked._decided_by(claim)
         if verdict.valid is None and missing and require_evidence:
             lines = ["no verdict: the checker found no violation, but", *(f"  - {gap}" for gap in missing)]
-            lines.append("Earlier releases passed such a run; run.check(require_evidence=False) still does."
+            lines.append("To pass such a run anyway, call run.check(require_evidence=False)."
                          if checked.valid and not self._aborted else str(checked))
             verdict.explanation, verdict.details = "\n".join(lines), {**checked.details, "missing_evidence": missing}
         elif verdict.valid is not checked.valid:

@@ -132,9 +132,8 @@ class Waits(Api):
             text += f"; last seen: {summarize(seen[0]) if seen else 'nothing'}"
             if not condition and seen and seen[0].get("kind") == "Deployment" and seen[0].condition(
                     "Available") == "True":
-                text += ("\nThe Deployment is Available, but not with pods of its current template alone. Earlier "
-                         f'versions of kubeproof accepted that; to do so, use wait_for("{kind}", "{name}", '
-                         '"Available").')
+                text += ("\nThe Deployment is Available, but not with pods of its current template alone. To accept "
+                         f'that, use wait_for("{kind}", "{name}", "Available").')
             return text
 
         self._poll(holds, within, problem, namespace)
