@@ -49,7 +49,7 @@ class Conform(unittest.TestCase):
         latest = os.path.join(self.folder, "runs/latest")
         self.assertEqual(sorted(os.listdir(latest)), ["junit.xml", "report.html", "results.json", "summary.md"])
         xml.etree.ElementTree.parse(os.path.join(latest, "junit.xml"))
-        listed = self.run_it("behaviours", "-o", "json")
+        listed = self.run_it("conform", "list", "-o", "json")
         results = {b["id"]: b["results"] for b in json.loads(listed.stdout)["behaviours"]}
         self.assertEqual(results[SAMPLE[0]], {"sim": "pass", "process": None, "remote": None})
 
@@ -129,18 +129,18 @@ class Conform(unittest.TestCase):
     def test_a_kill_matrix(self):
         # Confined to one behaviour, the second mutant goes unnoticed.
         names = "controllers-never-adopt,kubelet-skips-pre-stop"
-        run = self.run_it("mutants", "--name", names, "--id", SAMPLE[1], "-o", "json")
+        run = self.run_it("tool", "mutants", "--only", names, "--id", SAMPLE[1], "-o", "json")
         self.assertEqual(run.returncode, 1, run.stdout + run.stderr)
         rows = {row["name"]: (row["killed"], row["by"]) for row in json.loads(run.stdout)["mutants"]}
         self.assertEqual(rows, {"controllers-never-adopt": (True, [SAMPLE[1]]), "kubelet-skips-pre-stop": (False, [])})
-        [proven] = [b for b in json.loads(self.run_it("behaviours", "-o", "json").stdout)["behaviours"]
+        [proven] = [b for b in json.loads(self.run_it("conform", "list", "-o", "json").stdout)["behaviours"]
                     if b["id"] == SAMPLE[1]]
         self.assertFalse(proven["unproven"])
 
     def test_an_interrupted_run_names_no_survivors(self):
         with tempfile.TemporaryDirectory() as folder, subprocess.Popen(
-                [PROGRAM, "mutants", "--jobs", "1"], cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                text=True) as run:
+                [PROGRAM, "tool", "mutants", "--jobs", "1"], cwd=folder, stdout=subprocess.PIPE,
+                stderr=subprocess.STDOUT, text=True) as run:
             run.stdout.readline()  # a kill or its progress: it is at work
             run.send_signal(signal.SIGINT)
             said = run.stdout.read()
@@ -150,17 +150,18 @@ class Conform(unittest.TestCase):
             self.assertEqual(os.listdir(folder), [])
 
     def test_a_property_kills(self):
-        run = self.run_it("mutants", "--name", "wal-skip-checksum", "-o", "json")
+        run = self.run_it("tool", "mutants", "--only", "wal-skip-checksum", "-o", "json")
         self.assertEqual(run.returncode, 0, run.stdout + run.stderr)
         [row] = json.loads(run.stdout)["mutants"]
         self.assertEqual((row["component"], row["by"]), ("store", ["properties/wal/lives"]))
 
     def test_properties_hold_and_can_be_broken(self):
-        sound = self.run_it("properties", "--id", "properties/raft/figure-eight")
+        sound = self.run_it("tool", "properties", "--only", "properties/raft/figure-eight")
         self.assertEqual((sound.returncode, sound.stdout.split()[:2]), (0, ["holds", "properties/raft/figure-eight"]))
-        broken = self.run_it("properties", "--id", "properties/raft/figure-eight", before=("--mutant", "raft-commit-old-term"))
+        broken = self.run_it("tool", "properties", "--only", "properties/raft/figure-eight",
+                             before=("--mutant", "raft-commit-old-term"))
         self.assertEqual((broken.returncode, broken.stdout.split()[0]), (1, "BROKEN"))
-        self.assertEqual(self.run_it("properties", "--id", "properties/none").returncode, 2)
+        self.assertEqual(self.run_it("tool", "properties", "--only", "properties/none").returncode, 2)
 
     def test_a_dry_run_claims_nothing(self):
         run = self.run_it("conform", "--dry-run")
@@ -200,7 +201,7 @@ class Conform(unittest.TestCase):
         self.assertEqual(len(skipped), len(set(skipped)))
 
     def test_ctrl_c_ends_other_campaigns_with_a_summary(self):
-        for arguments in (["run", "--seeds", "100000", "--time", "1s"], ["properties"]):
+        for arguments in (["history", "record", "--seeds", "100000", "--duration", "1s"], ["tool", "properties"]):
             with subprocess.Popen([PROGRAM, *arguments], cwd=self.folder, stdout=subprocess.PIPE, text=True) as run:
                 run.stdout.readline()  # it is at work
                 run.send_signal(signal.SIGINT)
@@ -208,7 +209,7 @@ class Conform(unittest.TestCase):
                 self.assertEqual(run.wait(), 4, arguments)
 
     def test_seeds_of_a_run_have_the_same_result_on_any_number_of_cores(self):
-        command = [PROGRAM, "--mutant", "store-serves-stale-linearizable-read", "run", "--seeds", "100",
+        command = [PROGRAM, "--mutant", "store-serves-stale-linearizable-read", "history", "record", "--seeds", "100",
                    "--duration", "2s", "--rate", "20", "--shrink=false"]
         outputs = []
         for prefix in (["taskset", "--cpu-list", str(min(os.sched_getaffinity(0)))], []):
@@ -221,7 +222,8 @@ class Conform(unittest.TestCase):
         self.assertEqual(*outputs)
 
     def test_a_seed_that_crashes_once_is_not_a_pass(self):
-        with subprocess.Popen([PROGRAM, "run", "--seeds", "2"], cwd=self.folder, stdout=subprocess.PIPE, text=True) as run:
+        with subprocess.Popen([PROGRAM, "history", "record", "--seeds", "2"], cwd=self.folder, stdout=subprocess.PIPE,
+                              text=True) as run:
             workers = []
             while not workers and run.poll() is None:
                 with open(f"/proc/{run.pid}/task/{run.pid}/children", encoding="utf-8") as children:
@@ -254,7 +256,7 @@ class Conform(unittest.TestCase):
 
     def test_calls_of_drivers_are_deterministic(self):
         # Their messages have maps, which protobuf keeps in a random order.
-        run = self.run_it("conform", "--backend", "sim", "--focus", "storage/driver/*", "--check-determinism")
+        run = self.run_it("conform", "--backend", "sim", "--only", "storage/driver/*", "--check-determinism")
         self.assertEqual(run.returncode, 0, run.stdout + run.stderr)
 
     def test_transcripts_do_not_depend_on_the_process(self):

@@ -79,7 +79,7 @@ class OneFile(unittest.TestCase):
 
     def test_a_history(self) -> None:
         shutil.copy(os.path.join(HERE, "../fixtures/testing/histories/stale-read.jsonl"), self.root + "/history")
-        self.run_it("check", "/history", "--model", "register", code=1)
+        self.run_it("history", "check", "/history", "--model", "register", code=1)
 
     def test_a_cluster_with_real_containers(self) -> None:
         self.assertIn("runs real containers here", self.run_it("doctor"))

@@ -90,7 +90,7 @@ class Prebuilt(unittest.TestCase):
         self.assertEqual(self.wrapper(), BUILDS)
 
     def test_some_calls_need_the_build(self):
-        for arguments in ["test"], ["python"], ["mutants"], ["--build-preset", "asan", "up"]:
+        for arguments in ["test"], ["python"], ["tool", "mutants"], ["--build-preset", "asan", "up"]:
             self.assertEqual(self.wrapper(*arguments), BUILDS, arguments)
         self.assertEqual(self.wrapper(KUBEPROOF_RELEASES="off"), BUILDS)
         (self.clone / "build/release").mkdir(parents=True)

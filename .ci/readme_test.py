@@ -24,7 +24,7 @@ LIMIT = 600
 NOT_RUN = 77
 READY = {"up": "export KUBECONFIG=", "serve": "http://"}
 # The first would run this test again, the second takes an hour.
-LEFT_OUT = ("./kubeproof test", "./kubeproof tool mutants --generate", "./kubeproof mutants --generate")
+LEFT_OUT = ("./kubeproof test", "./kubeproof tool mutants --generate")
 IN_CLONE = ("bindings/", "chaos/", "fixtures/")
 FILE = r"`(?P<name>[\w-]+\.\w+)`:\n\n```\w+\n(?P<content>.*?)^```"
 EDIT = r"In `(?P<edited>[\w.-]+)`, change `(?P<old>[^`]+)` to `(?P<new>[^`]+)`"

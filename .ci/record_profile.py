@@ -19,12 +19,12 @@ PROFDATA = "llvm-profdata-22"
 # The arguments of each workload, and its weight. A workload's share of the profile does not depend on its duration.
 WORKLOADS = {
     "conform --backend sim --shard 1/2": 6,
-    "bench sim --rounds 1": 4,
-    "bench chaos --rounds 1": 3,
-    "bench api --rounds 1": 5,
-    "bench nodes --rounds 1": 3,
-    "bench store --rounds 1": 2,
-    "bench up custom scheduler cel check run generators --rounds 1 --quick": 2,
+    "tool bench sim --rounds 1": 4,
+    "tool bench chaos --rounds 1": 3,
+    "tool bench api --rounds 1": 5,
+    "tool bench nodes --rounds 1": 3,
+    "tool bench store --rounds 1": 2,
+    "tool bench up custom scheduler cel check run generators --rounds 1 --quick": 2,
 }
 # The sum of all counters for each unit of weight.
 UNIT = 10**11

@@ -74,7 +74,7 @@ if(KP_SHIPPED AND KP_X86_64)
   kp_script_test(chaos/cgroup-v2 tests/systemd/privileged_container.py BUSY PEERS TIMEOUT 2400)
 endif()
 # Faults on real processes; the simulated ones are tested beside the code.
-kp_test(run BUSY COMMAND kubeproof run --backend process --workload cas-register --clients 5 --rate 200 --time 3s
-                         --nemesis kill:leader:every=1500ms:for=500ms --output run-on-processes)
-# A few cycles; the long run is for people: `kubeproof torture store --cycles 500`.
-kp_test(torture BUSY COMMAND kubeproof torture store --cycles 8 --members 3 --out torture)
+kp_test(run BUSY COMMAND kubeproof history record --backend process --workload cas-register --clients 5 --rate 200
+  --duration 3s                        --nemesis kill:leader:every=1500ms:for=500ms --out run-on-processes)
+# A few cycles; the long run is for people: `kubeproof hunt store --soak --cycles 500`.
+kp_test(torture BUSY COMMAND kubeproof hunt store --soak --cycles 8 --members 3 --out torture)

@@ -72,7 +72,7 @@ kp_test(conformance/reworded BUSY PEERS TIMEOUT 900 COMMAND kubeproof --mutant m
         --messages any --out reworded)
 set_tests_properties(conformance/reworded PROPERTIES PASS_REGULAR_EXPRESSION "no test detected the mutant")
 # 3 says that there is no kubectl.
-kp_test(scenario BUSY NOT_RUN 3 COMMAND kubeproof scenario missing-config claim-pending scheduler-down)
+kp_test(scenario BUSY NOT_RUN 3 COMMAND kubeproof tool scenario missing-config claim-pending scheduler-down)
 
 kp_script_test(conformance/pod-networks e2e/pod_networks_test.py)
 foreach(name device_driver envtest nodes pressure rootless storage_driver watch_crds)

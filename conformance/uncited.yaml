@@ -1,4 +1,4 @@
-# Statements of the roadmap (RM-) and of Kubernetes (UP:) that no entry of the catalogue cites: `kubeproof behaviours
+# Statements of the roadmap (RM-) and of Kubernetes (UP:) that no entry of the catalogue cites: `kubeproof conform list
 # --uncited` lists them. Most of those with a `test` cannot be seen through a cluster's API.
 
 - {id: RM-1.1-01, test: conformance/kubectl/by_hand_test.py, words: "The API server reports each mistake of the roadmap's command line, and runs with the corrected one."}

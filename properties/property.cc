@@ -32,7 +32,7 @@ std::optional<std::string> RaftProgress(uint64_t seed) { return RunScheduleAndHe
 
 std::optional<std::string> RaftSwarm(uint64_t seed) { return RunScheduleAndHealACore(DrawSwarm(seed, kRaftSteps)); }
 
-// `kubeproof explore raft` tries larger ones.
+// `kubeproof tool explore raft` tries larger ones.
 std::optional<std::string> RaftSmallScope() { return Explore({.terms = 2, .commands = 0, .messages = 2}).violation; }
 
 std::optional<std::string> StoreCampaign(uint64_t seed) {

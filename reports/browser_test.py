@@ -121,7 +121,8 @@ class InBrowser(unittest.TestCase):
     @contextlib.contextmanager
     def serve(self):
         read, write = os.pipe()
-        with subprocess.Popen([PROGRAM, "serve", "runs", "--address", "127.0.0.1:0", "--ready-fd", str(write)],
+        with subprocess.Popen([PROGRAM, "report", "serve", "runs", "--address", "127.0.0.1:0", "--ready-fd",
+                               str(write)],
                               cwd=self.folder, pass_fds=[write], stdout=subprocess.DEVNULL) as server:
             try:
                 os.close(write)
@@ -137,7 +138,7 @@ class Pages(InBrowser):
     def setUpClass(cls):
         super().setUpClass()
         write_history(os.path.join(cls.folder, "history.jsonl"))
-        cls.kubeproof(1, "check", "history.jsonl", "--model", "register", "--out", "runs/one")
+        cls.kubeproof(1, "history", "check", "history.jsonl", "--model", "register", "--out", "runs/one")
 
     def test_a_run_is_told_and_drawn(self):
         page = self.open(self.report())
@@ -151,7 +152,7 @@ class Pages(InBrowser):
 
     def test_a_cycle_is_drawn(self):
         history = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../fixtures/testing/histories/write-skew.jsonl")
-        self.kubeproof(1, "check", history, "--checker", "list-append:serializable", "--out", "skew")
+        self.kubeproof(1, "history", "check", history, "--checker", "list-append:serializable", "--out", "skew")
         page = self.open(f"file://{self.folder}/skew/report.html")
         self.assertIn("has G2-item, which serializable forbids", page.text)
         self.assertEqual((page.classes["transaction"], page.classes["dependency"], page.classes["named"]), (2, 2, 2))
@@ -178,7 +179,7 @@ class Experiments(InBrowser):
         for run, name, replicas, code in ("b", "shop", 1, 1), ("c", "<i>cart", 2, 0), ("a", "shop", 2, 0):
             document = sample_experiment.experiment(name, replicas=replicas)
             file = sample_experiment.write(Path(cls.folder, "e.json"), document)
-            cls.kubeproof(code, "chaos", "run", file, "--output", "runs/" + run)
+            cls.kubeproof(code, "chaos", "run", file, "--out", "runs/" + run)
 
     def test_the_page_has_name_verdict_cause_and_timeline(self):
         page = self.open(self.report(run="b"))

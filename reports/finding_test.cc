@@ -220,7 +220,7 @@ TEST(Sarif, HasPathsFromTheRootAndOneResultForEachIdentity) {
 
 TEST(ReplayWords, ReadsWhatShellLineWritesAndNothingThatNeedsAShell) {
   const std::vector<std::string> words = {"kubeproof", "it's", "", "a b", "$HOME"};
-  EXPECT_EQ(ReplayWords(ShellLine(words) + " --out x --output=y"), words);
+  EXPECT_EQ(ReplayWords(ShellLine(words) + " --out x --out=y"), words);
   for (const char* line : {"", "sh -c x", "kubeproof a; b", "kubeproof $(b)", "kubeproof 'a", "A=b kubeproof"}) {
     EXPECT_EQ(ReplayWords(line), std::nullopt) << line;
   }

@@ -7,6 +7,7 @@
 #include "reports/finding_value.h"
 #include "reports/reason.h"
 #include "reports/render.h"
+#include "reports/stored_commands.h"
 #include "reports/verdict.h"
 
 namespace kp::reports {
@@ -119,12 +120,7 @@ DocumentationResult DocumentationOf(const Json& json) {
   return documentation;
 }
 
-// Readers of earlier releases know only the refutations, so these repeat the findings that fail.
-Json ToJson(Claim claim, const Findings& findings) {
-  for (const Finding& finding : findings) {
-    if (!finding.fails() || finding.rule == finding.result) continue;
-    if (std::ranges::count(claim.refutations, Sentence(finding)) == 0) claim.Refute(Sentence(finding));
-  }
+Json ToJson(const Claim& claim) {
   Json evidence = Json::array();
   for (const Evidence& item : claim.evidence) {
     evidence.push_back({{"text", item.text}, {"count", item.count}, {"needed", item.needed}});
@@ -237,7 +233,7 @@ RunRecord RunFrom(const Json& json) {
   run.seed = SeedFrom(json);
   run.server = json.at("server");
   run.mutant = json.at("mutant");
-  run.command = json.at("command");
+  run.command = WithCurrentNames(json.at("command").get<std::string>());
   run.aborted = json.at("aborted");
   for (const Json& note : json.at("behaviours")) run.behaviours.push_back(NoteFrom(note));
   for (const Json& result : json.at("results")) run.results.push_back(ResultFrom(result));
@@ -247,6 +243,8 @@ RunRecord RunFrom(const Json& json) {
   const auto findings = api::ParseJson(json.value("findings", Json::array()).dump());
   if (!findings.ok()) throw std::invalid_argument(findings.status().message());
   run.findings = FindingsFromValue(*findings);
+  for (TestResult& result : run.results) result.recipe = WithCurrentNames(result.recipe);
+  for (Finding& finding : run.findings) finding.replay = WithCurrentNames(finding.replay);
   return run;
 }
 
@@ -264,7 +262,7 @@ std::string RenderJson(const RunRecord& run, std::string_view own_fields) {
                {"command", run.command},
                {"aborted", run.aborted},
                {"verdict", ToJson(VerdictOf(run))},
-               {"claim", ToJson(run.claim, run.findings)},
+               {"claim", ToJson(run.claim)},
                {"findings", ToJson(run.findings)},
                {"behaviours", Json::array()},
                {"results", Json::array()}};

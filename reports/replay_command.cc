@@ -57,7 +57,7 @@ std::string ReplayCommand(const std::vector<std::string>& arguments, uint64_t se
   const size_t own = static_cast<size_t>(std::ranges::find(arguments, "--") - arguments.begin());
   for (size_t i = 0; i < own; ++i) {
     const std::string flag = arguments[i].substr(0, arguments[i].find('='));
-    if (flag != "--seed" && flag != "--seeds" && flag != "--out" && flag != "--output") {
+    if (flag != "--seed" && flag != "--seeds" && flag != "--out") {
       words.push_back(arguments[i]);
     } else if (flag == arguments[i]) {
       ++i;  // its value
@@ -94,7 +94,7 @@ std::optional<std::vector<std::string>> ReplayWords(std::string_view line) {
   for (auto word = words.begin(); word != words.end() && *word != "--";) {
     const std::string flag = word->substr(0, word->find('='));
     const bool has_value = flag == *word && word + 1 != words.end();
-    word = flag == "--out" || flag == "--output" ? words.erase(word, word + (has_value ? 2 : 1)) : word + 1;
+    word = flag == "--out" ? words.erase(word, word + (has_value ? 2 : 1)) : word + 1;
   }
   return words;
 }

@@ -63,7 +63,7 @@ class Replay(InDirectory):
                 re.search(r"replay: (`+) ?(.*?) ?\1$", summary, re.MULTILINE)[2],
                 failure.text.rpartition("\nreplay: ")[2]}
 
-    def assert_replays(self, *words, stdin=None, out="--output"):
+    def assert_replays(self, *words, stdin=None, out="--out"):
         """Runs a command that fails, and then its replay command, which must fail in the same way."""
         command = self.command_in(self.kubeproof(1, *words, out, OUT, stdin=stdin))
         self.assertEqual(self.commands_in_reports(), {command})
@@ -109,8 +109,8 @@ class Replay(InDirectory):
 
     def test_run(self):
         for shrink, expected in ("--shrink=true", "matches the recording"), ("--shrink=false", "stopped after"):
-            output = self.kubeproof(1, "--mutant", "store-txn-ignores-compares", "run", "--workload", "cas-register",
-                                    "--time", "5s", "--rate", "100", shrink, "--output", OUT)
+            output = self.kubeproof(1, "--mutant", "store-txn-ignores-compares", "history", "record", "--workload",
+                                    "cas-register", "--duration", "5s", "--rate", "100", shrink, "--out", OUT)
             command = self.command_in(output)
             self.assertEqual(json.loads((self.out / "results.json").read_text(encoding="utf-8"))["recipe"], command)
             self.assertEqual(page_data(self.out / "report.html")["head"]["options"]["recipe"], command)
@@ -119,7 +119,7 @@ class Replay(InDirectory):
     def test_hunt_store(self):
         bug = "watch-loses-delete-at-compaction"
         command = self.command_in(self.kubeproof(1, "hunt", "store", "--mutant", "store-drop-watch-event-at-compaction",
-                                                 "--only", bug, "--output", OUT))
+                                                 "--only", bug, "--out", OUT))
         self.assertEqual((self.out / bug / "again").read_text(encoding="utf-8"), command + "\n")
         self.assertEqual(self.command_in(self.execute(1, "sh", "-c", command)), command)
 
@@ -139,8 +139,8 @@ class Messages(InDirectory):
         document = experiment(name, name)
         document["spec"]["about"] = name
         path = write(self.directory / "odd.json", document)
-        terminal = self.kubeproof(0, "chaos", "plan", path) + self.kubeproof(1, "chaos", "run", path, "--output", OUT)
-        terminal += self.kubeproof(0, "chaos", "compare", OUT, OUT)
+        terminal = self.kubeproof(0, "chaos", "plan", path) + self.kubeproof(1, "chaos", "run", path, "--out", OUT)
+        terminal += self.kubeproof(0, "report", "compare", OUT, OUT)
         summary = (self.out / "summary.md").read_text(encoding="utf-8")
         for text in terminal, summary:
             self.assertNotRegex(text, r"\x1b|\n *::error")
@@ -162,8 +162,9 @@ class Messages(InDirectory):
                       self.kubeproof(2, "chaos", "plan", write(self.directory / "a.json", document)))
 
     def test_a_run_that_is_stopped_early_has_the_same_counts_in_the_terminal_and_on_its_page(self):
-        output = self.kubeproof(1, "--mutant", "store-serves-stale-linearizable-read", "run", "--nemesis=partition",
-                                "--rate=200", "--clients=5", "--seed=2", "--shrink=false", "--output", OUT)
+        output = self.kubeproof(1, "--mutant", "store-serves-stale-linearizable-read", "history", "record",
+                                "--nemesis=partition",
+                                "--rate=200", "--clients=5", "--seed=2", "--shrink=false", "--out", OUT)
         data = page_data(self.out / "report.html")
         ok, failed, unknown = (sum(data["rates"]["functions"][0][outcome]) for outcome in ("ok", "fail", "info"))
         self.assertIn(f"{ok + failed + unknown} operations: {ok} ok, {failed} failed, {unknown} of unknown outcome",

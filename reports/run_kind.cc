@@ -6,11 +6,12 @@ namespace kp::reports {
 namespace {
 
 // The commands whose results are neither behaviours nor experiments.
-// text of: the stored command line, which has the stable name of the command
+// text of: the stored command line
 std::string_view OtherCommand(const RunRecord& run) {
   for (const std::string_view name :
-       {"chaos compare", "check", "compare", "explore", "hunt etcd", "hunt kubernetes", "hunt operator", "hunt store",
-        "mutants", "properties", "run", "scenario", "torture store"}) {
+       {"conform compare", "history check", "history record", "hunt etcd", "hunt kubernetes", "hunt operator",
+        "hunt store --soak", "hunt store", "report compare", "tool explore", "tool mutants", "tool properties",
+        "tool scenario"}) {
     if ((run.command + " ").starts_with("kubeproof " + std::string(name) + " ")) return name;
   }
   return "";
@@ -22,7 +23,8 @@ RunKind KindOf(const RunRecord& run) {
   if (!OtherCommand(run).empty()) return RunKind::kOther;
   if (run.command.starts_with("kubeproof python ")) return RunKind::kPython;
   const std::string id = run.results.empty() ? "" : run.results.front().id;
-  if (id.starts_with("audit/") && run.command.starts_with("kubeproof chaos ")) return RunKind::kAudit;
+  const bool is_of_audit = run.command.starts_with("kubeproof chaos ") || run.command.starts_with("kubeproof audit");
+  if (id.starts_with("audit/") && is_of_audit) return RunKind::kAudit;
   if (!id.starts_with("chaos/")) return RunKind::kConformance;
   return run.command.starts_with("kubeproof upgrade") ? RunKind::kUpgrade : RunKind::kExperiment;
 }

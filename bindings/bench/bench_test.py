@@ -1,5 +1,5 @@
-"""Every benchmark measures something, and `kubeproof bench` says when it has measured or compared nothing. The first
-argument is the program."""
+"""Every benchmark measures something, and `kubeproof tool bench` says when it has measured or compared nothing. The
+first argument is the program."""
 import functools
 import json
 import re
@@ -21,7 +21,7 @@ class Bench(unittest.TestCase):
         self.directory = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="kp-bench-")))
 
     def bench(self, code, *arguments):
-        done = subprocess.run([PROGRAM, "bench", *arguments, "--rounds=1"], capture_output=True, text=True,
+        done = subprocess.run([PROGRAM, "tool", "bench", *arguments, "--rounds=1"], capture_output=True, text=True,
                               check=False, cwd=self.directory)
         self.assertEqual(done.returncode, code, done.stderr)
         return done
@@ -45,7 +45,8 @@ class Bench(unittest.TestCase):
 
 class Benchmarks(unittest.TestCase):
     def names(self):
-        listed = subprocess.run([PROGRAM, "completion", "--", "bench", ""], capture_output=True, text=True, check=True)
+        listed = subprocess.run([PROGRAM, "completion", "--", "tool", "bench", ""], capture_output=True, text=True,
+                                check=True)
         names = {line.split()[0] for line in listed.stdout.splitlines()}
         self.assertLess(LONG, names)
         return names
@@ -53,8 +54,8 @@ class Benchmarks(unittest.TestCase):
     def measure(self, names):
         for name in sorted(names):
             with self.subTest(name), tempfile.TemporaryDirectory(prefix="kp-bench-") as directory:
-                done = subprocess.run([PROGRAM, "bench", name, "--quick", "--rounds=1", "-o", "json"], cwd=directory,
-                                      capture_output=True, text=True, check=False)
+                done = subprocess.run([PROGRAM, "tool", "bench", name, "--quick", "--rounds=1", "-o", "json"],
+                                      cwd=directory, capture_output=True, text=True, check=False)
                 if done.returncode == 3 and re.search(r"install Debian's|: needs ", done.stderr):
                     self.skipTest(done.stderr.strip())
                 self.assertEqual(done.returncode, 0, done.stderr)

@@ -237,7 +237,7 @@ class GitHub(Recipe):
 
     def test_a_cluster_serves_later_steps_and_ends_with_the_job(self) -> None:
         self.assertTrue(self.use(program=PROGRAM, up="--runtime simulated --nodes 1"), self.output)
-        show = 'grep -q "server: https" "$KUBECONFIG" && kubeproof nodes --help > /dev/null && echo "at $KUBECONFIG"'
+        show = 'grep -q "server: https" "$KUBECONFIG" && kubeproof up --help > /dev/null && echo "at $KUBECONFIG"'
         self.assertTrue(self.use(program=PROGRAM, run=show), self.output)
         kubeconfig = self.job_variables["KUBECONFIG"]
         self.assertIn(f"at {kubeconfig}\n", self.output)

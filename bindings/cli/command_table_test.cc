@@ -22,10 +22,18 @@ struct BoundFlags {
   std::map<std::string, Flags::Accepted> flags;
 };
 
-// Dispatch answers for such a command itself.
-bool OnlyGroupsOthers(const CommandRow& command) {
-  const std::string_view first = Split(command.stable_name(), ' ').front();
-  return !CommandsBelow(command.name).empty() && std::ranges::count(Commands(), first, &Command::name) == 0;
+std::vector<std::string> WordsOfName(const CommandRow& command) {
+  const std::vector<std::string_view> words = Split(command.name, ' ');
+  return {words.begin(), words.end()};
+}
+
+// Returns null for a command that only groups others, for which Dispatch answers itself.
+const Command* ProgramOf(const CommandRow& command) {
+  std::vector<std::string> words = WordsOfName(command);
+  std::vector<char*> argv;
+  argv.reserve(words.size());
+  for (std::string& word : words) argv.push_back(word.data());
+  return FindProgram(static_cast<int>(argv.size()), argv.data());
 }
 
 // Starts the command with a flag that ends it as soon as it parses its command line.
@@ -35,9 +43,8 @@ BoundFlags FlagsBoundBy(const CommandRow& command) {
     bound.command = flags.command();
     for (const Flags::Accepted& flag : flags.all()) bound.flags.emplace(flag.name, flag);
   });
-  std::vector<std::string> words;
-  for (const std::string_view word : Split(command.stable_name(), ' ')) words.emplace_back(word);
-  if (command.stable_name() == "store restore") words.emplace_back("snapshot.db");
+  std::vector<std::string> words = WordsOfName(command);
+  if (command.name == "tool component store restore") words.emplace_back("snapshot.db");
   words.emplace_back("--no-such-flag");
   testing::internal::CaptureStdout();
   testing::internal::CaptureStderr();
@@ -51,7 +58,7 @@ BoundFlags FlagsBoundBy(const CommandRow& command) {
 TEST(CommandTable, HasExactlyTheFlagsThatCommandsBind) {
   for (const CommandRow& command : CommandTable()) {
     if (command.name == "python" || command.name == "child") continue;  // they execute another program
-    if (OnlyGroupsOthers(command)) continue;
+    if (ProgramOf(command) == nullptr) continue;
 #ifdef KP_NO_MUTANTS
     if (command.name == "tool mutants") continue;
 #endif
@@ -63,7 +70,7 @@ TEST(CommandTable, HasExactlyTheFlagsThatCommandsBind) {
     bool needs_name = !command.hints.empty();
     for (const FlagRow& row : command.flags) {
       if (row.passed_on || row.shared) continue;
-      needs_name |= !row.old_names.empty() || !row.letter.empty();
+      needs_name |= !row.letter.empty();
       const auto flag = bound.flags.find(row.name);
       if (flag == bound.flags.end()) {
         ADD_FAILURE() << row.syntax << " is never bound";
@@ -72,18 +79,14 @@ TEST(CommandTable, HasExactlyTheFlagsThatCommandsBind) {
       EXPECT_TRUE(flag->second.has_effect) << row.syntax << " is ignored";
       EXPECT_EQ(flag->second.is_switch, row.value.empty()) << row.syntax;
     }
-    EXPECT_TRUE(!needs_name || bound.command == command.stable_name()) << "its Flags must be given its stable name";
+    EXPECT_TRUE(!needs_name || bound.command == command.name) << "its Flags must be given its name";
   }
 }
 
 TEST(CommandTable, HasExactlyTheCommandsOfTheProgram) {
-  std::set<std::string> in_table;
-  for (const CommandRow& command : CommandTable()) {
-    if (!OnlyGroupsOthers(command)) in_table.emplace(Split(command.stable_name(), ' ').front());
-  }
-  std::set<std::string> in_program;
-  for (const Command& command : Commands()) in_program.emplace(command.name);
-  EXPECT_EQ(in_table, in_program);
+  for (const CommandRow& command : CommandTable())
+    EXPECT_TRUE(ProgramOf(command) != nullptr || !CommandsBelow(command.name).empty()) << command.name;
+  for (const Command& command : Commands()) EXPECT_NE(FindCommand(command.name), nullptr) << command.name;
 }
 
 TEST(CommandTable, DocumentsEveryCommandButInternalOnes) {

@@ -1,9 +1,15 @@
 #include "bindings/cli/commands.h"
 
+#include <algorithm>
+#include <span>
+
+#include "reference/base/strings.h"
+
 namespace kp::cli {
 
 int RunAgent(int argc, char** argv);
 int RunApiserver(int argc, char** argv);
+int RunAudit(int argc, char** argv);
 int RunBench(int argc, char** argv);
 int RunCel(int argc, char** argv);
 int RunBehaviours(int argc, char** argv);
@@ -34,13 +40,14 @@ int RunImage(int argc, char** argv);
 int RunKubelet(int argc, char** argv);
 int RunMutants(int argc, char** argv);
 int RunNodes(int argc, char** argv);
+int RunPages(int argc, char** argv);
 int RunProperties(int argc, char** argv);
 int RunProxy(int argc, char** argv);
 int RunPython(int argc, char** argv);
 int RunPythonCore(int argc, char** argv);
 int RunRelay(int argc, char** argv);
 int RunReplay(int argc, char** argv);
-int RunReportCommand(int argc, char** argv);
+int RunReportCompare(int argc, char** argv);
 int RunRun(int argc, char** argv);
 int RunScenario(int argc, char** argv);
 int RunScheduler(int argc, char** argv);
@@ -57,46 +64,48 @@ int RunVersion(int argc, char** argv);
 const std::vector<Command>& Commands() {
   static const std::vector<Command> commands = {
       {"conform", RunConform},
-      {"behaviours", RunBehaviours},
-      {"mutants", RunMutants},
-      {"check", RunCheck},
-      {"cel", RunCel},
-      {"compare", RunCompare},
-      {"run", RunRun},
+      {"conform list", RunBehaviours},
+      {"tool mutants", RunMutants},
+      {"history check", RunCheck},
+      {"tool cel", RunCel},
+      {"conform compare", RunCompare},
+      {"history record", RunRun},
       {"chaos", RunChaos},
       {"upgrade", RunUpgrade},
-      {"agent", RunAgent},
-      {"serve", RunServe},
-      {"replay", RunReplay},
-      {"report", RunReportCommand},
-      {"properties", RunProperties},
+      {"chaos agent", RunAgent},
+      {"report serve", RunServe},
+      {"report replay", RunReplay},
+      {"report pages", RunPages},
+      {"report compare", RunReportCompare},
+      {"audit", RunAudit},
+      {"tool properties", RunProperties},
       {"hunt", RunHunt},
-      {"explore", RunExplore},
-      {"bench", RunBench},
-      {"explain", RunExplain},
+      {"tool explore", RunExplore},
+      {"tool bench", RunBench},
+      {"tool explain", RunExplain},
       {"python", RunPython},
       {"up", RunUp},
       {"envtest", RunEnvtest},
-      {"scenario", RunScenario},
+      {"tool scenario", RunScenario},
       {"image", RunImage},
       {"doctor", RunDoctor},
-      {"apiserver", RunApiserver},
-      {"controller-manager", RunControllerManager},
-      {"cloud-controller-manager", RunCloudControllerManager},
-      {"scheduler", RunScheduler},
-      {"kubelet", RunKubelet},
-      {"nodes", RunNodes},
-      {"proxy", RunProxy},
-      {"dns", RunDns},
-      {"state-metrics", RunStateMetrics},
-      {"federation", RunFederation},
-      {"ingress", RunIngress},
-      {"load-balancer", RunLoadBalancer},
-      {"bgp-speaker", RunBgpSpeaker},
-      {"csi-driver", RunCsiDriver},
-      {"device-driver", RunDeviceDriver},
-      {"store", RunStore},
-      {"torture", RunTorture},
+      {"tool component apiserver", RunApiserver},
+      {"tool component controller-manager", RunControllerManager},
+      {"tool component cloud-controller-manager", RunCloudControllerManager},
+      {"tool component scheduler", RunScheduler},
+      {"tool component kubelet", RunKubelet},
+      {"tool component nodes", RunNodes},
+      {"tool component proxy", RunProxy},
+      {"tool component dns", RunDns},
+      {"tool component state-metrics", RunStateMetrics},
+      {"tool component federation", RunFederation},
+      {"tool component ingress", RunIngress},
+      {"tool component load-balancer", RunLoadBalancer},
+      {"tool component bgp-speaker", RunBgpSpeaker},
+      {"tool component csi-driver", RunCsiDriver},
+      {"tool component device-driver", RunDeviceDriver},
+      {"tool component store", RunStore},
+      {"hunt store --soak", RunTorture},
       {"guard", RunGuard},
       {"shard", RunShard},
       {"child", RunChild},
@@ -107,8 +116,31 @@ const std::vector<Command>& Commands() {
       {"python-core", RunPythonCore},
       {"help", RunHelp},
       {"version", RunVersion},
+      {"tool completion", RunCompletion},
+      {"tool version", RunVersion},
   };
   return commands;
+}
+
+const Command* FindProgram(int argc, char** argv) {
+  const Command* longest = nullptr;
+  for (const Command& command : Commands()) {
+    const bool matches = std::ranges::starts_with(std::span(argv, argv + argc), Split(command.name, ' '));
+    if (matches && (longest == nullptr || command.name.size() > longest->name.size())) longest = &command;
+  }
+  return longest;
+}
+
+int RunProgram(const Command& command, int argc, char** argv) {
+  const auto skipped = static_cast<int>(std::ranges::count(command.name, ' '));
+  return command.run(argc - skipped, argv + skipped);
+}
+
+std::vector<std::string> CommandWords(std::string_view name, int argc, char** argv) {
+  std::vector<std::string> words;
+  for (const std::string_view word : Split(name, ' ')) words.emplace_back(word);
+  words.insert(words.end(), argv + 1, argv + argc);
+  return words;
 }
 
 }  // namespace kp::cli

@@ -2,6 +2,7 @@
 // Their help is in the command table, fixtures/options/commands.
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -21,11 +22,19 @@ enum ExitCode {
 inline constexpr int kNothingToJudge = 0;
 
 struct Command {
-  std::string_view name;  // the first word of a stable name in the command table
-  // argv[0] is the subcommand's name; the result is the exit code.
+  std::string_view name;  // as in the command table; it also runs the commands below it that have no entry
+  // argv[0] is the last word of the name; the result is the exit code.
   int (*run)(int argc, char** argv);
 };
 
 const std::vector<Command>& Commands();
+
+// Returns the command with the longest name with which `argv` begins, or null. It does not parse the command table.
+const Command* FindProgram(int argc, char** argv);
+// Returns the exit code. `argv` begins with the words of the command's name.
+int RunProgram(const Command& command, int argc, char** argv);
+
+// Returns a command's whole line without "kubeproof": the words of `name`, and those after argv[0].
+std::vector<std::string> CommandWords(std::string_view name, int argc, char** argv);
 
 }  // namespace kp::cli

@@ -6,7 +6,6 @@
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
-#include "fixtures/options/command_table.h"
 #include "reference/runtime/posix/heap.h"
 #include "reference/runtime/posix/signals.h"
 
@@ -22,8 +21,7 @@ void ProcessFlags::AddTo(Flags& flags) {
 }
 
 int Complain(std::string_view subcommand, std::string_view message, int code) {
-  std::fprintf(stderr, "kubeproof %s: %.*s\n", TypedName(subcommand).c_str(), static_cast<int>(message.size()),
-               message.data());
+  std::fprintf(stderr, "kubeproof %s: %s\n", std::string(subcommand).c_str(), std::string(message).c_str());
   return code;
 }
 

@@ -10,7 +10,6 @@
 #include "bindings/cli/version.h"
 #include "fixtures/user/secrets/command_line.h"
 #include "reference/base/mutant.h"
-#include "reference/base/strings.h"
 #include "reports/literal_text.h"
 #include "reports/replay_command.h"
 #include "reports/verdict.h"
@@ -28,19 +27,6 @@ Result<std::string> WriteFiles(const reports::RunRecord& run, const Conclusion& 
   const Status written = directory.ok() ? WriteRun(*directory, run, conclusion.own) : directory.status();
   if (!written.ok()) return written;
   return directory;
-}
-
-// A replay command is stored with the stable name of its command, and shown with the name that the user has typed.
-// text of: the command line
-void UseTypedNames(reports::Findings& findings) {
-  for (reports::Finding& finding : findings) {
-    const auto words = reports::ReplayWords(finding.replay);
-    const CommandRow* row = words ? FindCall({words->begin() + 1, words->end()}).command : nullptr;
-    if (row == nullptr) continue;
-    std::string_view rest = finding.replay;
-    if (ConsumePrefix(rest, "kubeproof " + row->stable_name() + " "))
-      finding.replay = "kubeproof " + TypedName(row->stable_name()) + " " + std::string(rest);
-  }
 }
 
 }  // namespace
@@ -66,7 +52,6 @@ int Conclude(std::string_view command, reports::RunRecord run, const Conclusion&
   const Result<std::string> directory = WriteFiles(run, conclusion);
   int code = verdict.exit_code();
   std::FILE* stream = conclusion.on_stderr ? stderr : stdout;
-  UseTypedNames(run.findings);
   const reports::TerminalStyle style = StyleOf(conclusion.on_stderr ? STDERR_FILENO : STDOUT_FILENO);
   if (const std::string text = reports::RenderTerminal(run, style); !text.empty()) {
     std::fprintf(stream, "\n%s\n", text.c_str());

@@ -2,7 +2,7 @@
 //
 //   reports::RunRecord run = BeginRun(arguments);
 //   ... add run.results, and set run.claim ...
-//   return Conclude("torture", run, {.directory = out});
+//   return Conclude("upgrade", run, {.directory = out});
 #pragma once
 
 #include <string>

@@ -54,55 +54,55 @@ int NoSuchCommand(std::string_view name) {
 }
 
 // The other commands print what users pass on unchanged, such as manifests, kubeconfigs and converted histories.
-bool JudgesForeignInput(int argc, char** argv) {
-  const std::string_view name = argv[0];
-  const std::string_view action = argc > 1 ? argv[1] : "";
-  if (name == "chaos") return action == "run" || action == "plan" || action == "audit" || action == "traffic";
-  return name == "conform" || name == "compare" || name == "hunt" || name == "run" || name == "upgrade";
+// text of: the command table
+bool JudgesForeignInput(std::string_view name) {
+  constexpr std::string_view kNames[] = {"audit",   "chaos audit",     "chaos plan",     "chaos run", "chaos traffic",
+                                         "conform", "conform compare", "history record", "upgrade"};
+  return std::ranges::contains(kNames, name) || name.starts_with("hunt ");
 }
 
-const Command* FindProgram(std::string_view name) {
-  const auto command = std::ranges::find(Commands(), name, &Command::name);
-  return command == Commands().end() ? nullptr : &*command;
-}
-
-// True for the stable names of components, and of other commands that neither judge nor have one below them that does.
-bool StartsWithoutTable(std::string_view name) {
-  constexpr std::string_view kMayJudge[] = {"chaos",    "check",   "compare",    "conform", "explore",
-                                            "hunt",     "mutants", "properties", "report",  "run",
-                                            "scenario", "torture", "upgrade"};
-  return std::ranges::count(kMayJudge, name) == 0 && FindProgram(name) != nullptr;
+// True for components, and for other programs that neither judge nor have a command below them that does.
+bool StartsWithoutTable(const Command& program) {
+  constexpr std::string_view kMayJudge[] = {
+      "audit",        "chaos",        "conform",         "history",       "hunt",   "report compare",
+      "tool explore", "tool mutants", "tool properties", "tool scenario", "upgrade"};
+  return program.name == "chaos agent" ||
+         std::ranges::none_of(kMayJudge, [&](std::string_view name) { return program.name.starts_with(name); });
 }
 
 // `judging` is null for a command that gives no verdict.
 int ReadAndRun(std::string_view name, int argc, char** argv, const CommandRow* judging) {
-  // `check` reads a history once, as it arrives, and it can be large.
-  if (name != "python" && name != "check") {
+  // `history check` reads a history once, as it arrives, and it can be large.
+  if (name != "python" && name != "history check") {
     const size_t limit = name == "image" ? SIZE_MAX : api::kLargestInput;  // an image archive is not text
     const Status buffered = BufferPipedArguments(argc, argv, limit, /*for_children=*/name == "up");
     if (!buffered.ok()) return UsageError(buffered.message());
   }
-  const auto run = [name](int count, char** words) {
-    const std::string_view spread = SpreadCommandOf(count, words);
-    return spread.empty() ? FindProgram(name)->run(count, words) : RunSpread(spread, count, words);
+  const Command& program = *FindProgram(argc, argv);
+  const auto run = [&program](int count, char** words) {
+    const std::string_view spread = program.name == words[0] ? SpreadCommandOf(count, words) : "";
+    return spread.empty() ? RunProgram(program, count, words) : RunSpread(spread, count, words);
   };
   return judging != nullptr ? RunJudgingCommand(*judging, argc, argv, run) : run(argc, argv);
 }
 
-// `argv` begins with the stable name of a command, whose first word is `name`. A judging command needs its `row`.
-int RunStable(std::string_view name, int argc, char** argv, const CommandRow* row = nullptr) {
-  const bool is_filtered = JudgesForeignInput(argc, argv);
-  const CommandRow* judging = row != nullptr && row->judges ? row : nullptr;
+std::vector<char*> PointersTo(std::vector<std::string>& words) {
+  std::vector<char*> pointers;
+  pointers.reserve(words.size() + 1);
+  for (std::string& word : words) pointers.push_back(word.data());
+  pointers.push_back(nullptr);
+  return pointers;
+}
+
+// `argv` begins with the words of `name`.
+int RunNamed(std::string_view name, int argc, char** argv, const CommandRow* judging) {
+  const bool is_filtered = JudgesForeignInput(name);
   const std::vector<std::string> given(argv, argv + argc);
   const Result<std::vector<std::string>> restored =
       is_filtered || judging != nullptr ? RestoredArguments(given) : given;
   std::vector<std::string> words = restored.ok() ? *restored : given;
-  std::vector<char*> pointers;
-  if (words != given) {
-    for (std::string& word : words) pointers.push_back(word.data());
-    pointers.push_back(nullptr);
-    argv = pointers.data();
-  }
+  std::vector<char*> pointers = PointersTo(words);
+  if (words != given) argv = pointers.data();
   SetOwnCommand(words);
   if (is_filtered) {
     HideValuesOfArguments(words);
@@ -115,25 +115,19 @@ int RunStable(std::string_view name, int argc, char** argv, const CommandRow* ro
   return judging != nullptr ? RunInOwnDirectory(*judging, words, run) : run();
 }
 
-// `argv` is the call as it was typed.
+// `argv` is the call as it was typed, in which a flag that is part of the name may come later.
 int RunCall(const CommandCall& call, int argc, char** argv) {
   const CommandRow& command = *call.command;
   std::vector<std::string> words;
-  for (const std::string_view word : Split(command.stable_name(), ' ')) words.emplace_back(word);
+  for (const std::string_view word : Split(command.name, ' ')) words.emplace_back(word);
+  words.append_range(call.arguments);
+  std::vector<char*> pointers = PointersTo(words);
+  if (!std::ranges::equal(words, std::span(argv, argv + argc))) argv = pointers.data();
   const std::string first = call.arguments.empty() ? "" : call.arguments.front();
   const bool is_misspelled = !first.empty() && !first.starts_with('-') && !CommandsBelow(command.name).empty();
-  if (is_misspelled || FindProgram(words.front()) == nullptr)
+  if (is_misspelled || FindProgram(argc, argv) == nullptr)
     return Complain(command.name, UnknownCommand(command.name, first), kUsage);
-  words.insert(words.end(), call.arguments.begin(), call.arguments.end());
-  if (std::ranges::equal(words, std::span(argv, argv + argc))) return RunStable(argv[0], argc, argv, &command);
-  SetTypedName(command.stable_name(), command.name);
-  std::vector<char*> stable;
-  stable.reserve(words.size() + 1);
-  for (std::string& word : words) stable.push_back(word.data());
-  stable.push_back(nullptr);
-  const int code = RunStable(stable.front(), static_cast<int>(words.size()), stable.data(), &command);
-  SetTypedName("", "");
-  return code;
+  return RunNamed(command.name, argc, argv, command.judges ? &command : nullptr);
 }
 
 }  // namespace
@@ -159,11 +153,17 @@ int Dispatch(int argc, char** argv) {
   }
   if (next >= argc) return NoSuchCommand("");
   const std::string_view word = argv[next];
-  const std::string_view name = word == "--help" || word == "-h" ? "help" : word == "--version" ? "version" : word;
+  static char help_name[] = "help";
+  static char version_name[] = "version";
+  if (word == "--help" || word == "-h") argv[next] = help_name;
+  if (word == "--version") argv[next] = version_name;
+  const std::string_view name = argv[next];
   // The arguments of `python` are those of the interpreter, except for a single -h.
   const bool is_own = name != "python" || (argc - next == 2 && std::string_view(argv[next + 1]) == "-h");
   const std::string_view help = name == word && is_own ? HelpFlagIn(argc - next, argv + next) : "";
-  if (help.empty() && StartsWithoutTable(name)) return RunStable(name, argc - next, argv + next);
+  const Command* program = FindProgram(argc - next, argv + next);
+  if (help.empty() && program != nullptr && StartsWithoutTable(*program))
+    return RunNamed(program->name, argc - next, argv + next, nullptr);
   const CommandCall call = FindCall({argv + next, argv + argc});
   if (call.command == nullptr) return NoSuchCommand(name);
   if (help.empty()) return RunCall(call, argc - next, argv + next);

@@ -4,8 +4,7 @@
 namespace kp::cli {
 
 // kubeproof [--mutant NAME] SUBCOMMAND [arguments...]; returns the exit code. By the name of an upstream program, such
-// as etcd, it is that program. A command gets its arguments with its stable name (see command_table.h), so the command
-// lines that it stores or sends also work with older versions.
+// as etcd, it is that program.
 int Dispatch(int argc, char** argv);
 
 }  // namespace kp::cli

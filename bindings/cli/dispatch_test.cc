@@ -50,10 +50,12 @@ TEST(Dispatch, SaysInOneLineWhatIsWrongWithACommandLine) {
       {{"--mutant", "some-bug", "version"},
        "kubeproof: unknown mutant 'some-bug'; the files in chaos/mutants list them\n"},
       {{"version", "now"}, "kubeproof version: takes no arguments, got 'now'\n"},
-      {{"tool", "version", "now"}, "kubeproof tool version: takes no arguments, got 'now'\n"},
+      {{"tool", "version", "now"}, "kubeproof version: takes no arguments, got 'now'\n"},
       {{"history"}, "kubeproof history: missing command; expected one of record, check\n"},
       {{"conform", "lsit"}, "kubeproof conform: unknown command \"lsit\"; did you mean \"list\"?\n"},
-      {{"behaviors"}, "kubeproof: unknown command \"behaviors\"; did you mean \"conform list\"?\n"},
+      {{"behaviours"}, "kubeproof: unknown command \"behaviours\"; see kubeproof --help\n"},
+      {{"conform", "--focus=gc/"}, "kubeproof conform: unknown flag --focus\n"},
+      {{"conform", "-v", "list"}, "kubeproof conform: unexpected argument \"list\"\n"},
       {{"record"}, "kubeproof: unknown command \"record\"; did you mean \"history record\"?\n"},
       {{"hunt", "store", "--seed=2", "--soak", "--cycels=1"},
        "kubeproof hunt store --soak: unknown flag --cycels; did you mean --cycles?\n"},
@@ -70,21 +72,20 @@ TEST(Dispatch, ExplainTellsAMissingNameFromAMissingFile) {
   const std::string home = getenv("HOME") != nullptr ? getenv("HOME") : "";
   setenv("HOME", "/nonexistent", 1);
   unsetenv("KUBECONFIG");
-  EXPECT_EQ(RunKubeproof({"explain", "scheduling", "pod"}).code, 2);
+  EXPECT_EQ(RunKubeproof({"tool", "explain", "scheduling", "pod"}).code, 2);
   setenv("KUBECONFIG", "/nonexistent/config", 1);
-  EXPECT_EQ(RunKubeproof({"explain", "scheduling", "pod"}).code, 3);
+  EXPECT_EQ(RunKubeproof({"tool", "explain", "scheduling", "pod"}).code, 3);
   unsetenv("KUBECONFIG");
-  EXPECT_EQ(RunKubeproof({"explain", "scheduling", "pod", "--kubeconfig", "/nonexistent/config"}).code, 3);
+  EXPECT_EQ(RunKubeproof({"tool", "explain", "scheduling", "pod", "--kubeconfig", "/nonexistent/config"}).code, 3);
   setenv("HOME", home.c_str(), 1);
 }
 
 TEST(Dispatch, EverySubcommandShowsItsFlags) {
   for (const Command& command : Commands()) {
     if (command.name == "python") continue;  // becomes the interpreter, whose flags they are
-    const Outcome outcome = RunKubeproof({std::string(command.name), "--help"});
+    const Outcome outcome = RunLine(std::string(command.name) + " --help");
     EXPECT_EQ(outcome.code, 0) << command.name;
-    EXPECT_NE(outcome.out.find("\nUsage:\n  kubeproof " + FindCommand(command.name)->name), std::string::npos)
-        << outcome.out;
+    EXPECT_NE(outcome.out.find("\nUsage:\n  kubeproof " + std::string(command.name)), std::string::npos) << outcome.out;
     EXPECT_EQ(outcome.err, "");
   }
 }
@@ -101,29 +102,6 @@ TEST(Dispatch, ShortHelpOfEveryCommandFitsOneScreen) {
           << flag.syntax << " in " << command.name;
     }
     EXPECT_TRUE(text.ends_with("`kubeproof help " + command.name + "` has all flags and details.\n")) << text;
-  }
-}
-
-TEST(Dispatch, EveryOldNameHasTheHelpOfItsCommand) {
-  for (const CommandRow& command : CommandTable()) {
-    for (const std::string& old : command.old_names) {
-      if (FindCommand(old)->name == old) continue;  // `chaos audit` has its own
-      const Outcome outcome = RunLine(old + " -h");
-      EXPECT_EQ(outcome.out, RunLine(command.name + " -h").out) << old;
-      EXPECT_EQ(outcome.err, "") << old;
-      EXPECT_EQ(RunLine("help " + old).out, RunLine(command.name + " --help").out) << old;
-    }
-  }
-}
-
-TEST(Dispatch, ARenamedCommandAnswersAlikeUnderBothNames) {
-  const auto after_name = [](const std::string& error) { return error.substr(error.find(": ")); };
-  for (const CommandRow& command : CommandTable()) {
-    if (command.old_names.empty()) continue;
-    const Outcome current = RunLine(command.name + " --no-such-flag");
-    const Outcome old = RunLine(command.stable_name() + " --no-such-flag");
-    EXPECT_EQ(current.code, old.code) << command.name;
-    EXPECT_EQ(after_name(current.err), after_name(old.err)) << command.name;
   }
 }
 

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "bindings/cli/dispatch.h"
-#include "bindings/cli/spread/spread_flags.h"
 
 namespace kp::cli {
 namespace {
@@ -31,28 +30,19 @@ TEST(Flags, ABareBooleanLeavesTheNextFlagAlone) {
   };
   for (const auto& [component, names] : components) {
     for (const std::string& name : names) {
-      EXPECT_EQ(ErrorOf({component, "--" + name, "--no-such-flag"}),
-                "kubeproof " + component + ": unknown flag --no-such-flag\n")
+      EXPECT_EQ(ErrorOf({"tool", "component", component, "--" + name, "--no-such-flag"}),
+                "kubeproof tool component " + component + ": unknown flag --no-such-flag\n")
           << name;
     }
   }
 }
 
 TEST(Flags, OneDashIsForOneLetter) {
-  EXPECT_EQ(ErrorOf({"scheduler", "-v", "2", "-v=3", "--no-such-flag"}),
-            "kubeproof scheduler: unknown flag --no-such-flag\n");
-  EXPECT_EQ(ErrorOf({"scheduler", "-leader-elect"}),
-            "kubeproof scheduler: unexpected argument \"-leader-elect\"; did you mean --leader-elect?\n");
-}
-
-TEST(SpreadFlags, GiveThePodsTheOldNameOfOnly) {
-  std::vector<std::string> words = {"conform", "--on=k", "--backend=sim", "--seeds=2", "--only=gc/", "--only", "apps/"};
-  std::vector<char*> argv;
-  for (std::string& word : words) argv.push_back(word.data());
-  const Result<SpreadFlags> flags = ParseSpreadFlags(kSpreadConform, static_cast<int>(argv.size()), argv.data());
-  ASSERT_TRUE(flags.ok()) << flags.status().message();
-  EXPECT_EQ(flags->command,
-            (std::vector<std::string>{"conform", "--focus=gc/", "--focus", "apps/", "--backend=sim", "--jobs=1"}));
+  EXPECT_EQ(ErrorOf({"tool", "component", "scheduler", "-v", "2", "-v=3", "--no-such-flag"}),
+            "kubeproof tool component scheduler: unknown flag --no-such-flag\n");
+  EXPECT_EQ(
+      ErrorOf({"tool", "component", "scheduler", "-leader-elect"}),
+      "kubeproof tool component scheduler: unexpected argument \"-leader-elect\"; did you mean --leader-elect?\n");
 }
 
 }  // namespace

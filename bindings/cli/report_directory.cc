@@ -32,7 +32,7 @@ struct CommandLine {
 // It accepts any words, because a command with wrong ones must not leave an earlier pass either.
 CommandLine Scan(const CommandRow& command, const std::vector<std::string>& words) {
   CommandLine line;
-  for (size_t next = Split(command.stable_name(), ' ').size(); next < words.size() && words[next] != "--";) {
+  for (size_t next = Split(command.name, ' ').size(); next < words.size() && words[next] != "--";) {
     const std::string& word = words[next++];
     const size_t equals = word.find('=');
     const std::string name = word.substr(0, equals).substr(std::min(word.find_first_not_of('-'), word.size()));

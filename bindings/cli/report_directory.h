@@ -10,7 +10,7 @@
 namespace kp::cli {
 
 // Calls `run` while this process owns the directory (see reports/runs/own_directory.h), and returns the exit code.
-// `words` begin with the command's stable name.
+// `words` begin with the command's name.
 int RunInOwnDirectory(const CommandRow& command, const std::vector<std::string>& words,
                       const std::function<int()>& run);
 

@@ -1,4 +1,4 @@
-// kubeproof apiserver: upstream's flag names, where they mean something here.
+// kubeproof tool component apiserver: upstream's flag names, where they mean something here.
 #include <cstdio>
 #include <string>
 #include <vector>
@@ -66,12 +66,13 @@ Status CheckSettingsOfSuite(const Flags& flags, const apiserver::CommandLine& li
 void WarnOfIgnoredApiFlags(const Flags& flags, const apiserver::CommandLine& line) {
   const Result<apiserver::FeatureGates> gates = apiserver::ParseFeatureGates(line.feature_gates);
   if (gates.ok() && !gates->unsupported.empty()) {
-    (void)Complain("apiserver", "warning: --feature-gates has no effect for " + Join(gates->unsupported, ", "), kPass);
+    (void)Complain("tool component apiserver",
+                   "warning: --feature-gates has no effect for " + Join(gates->unsupported, ", "), kPass);
   }
   for (const std::string name : {"runtime-config", "admission-control"}) {
     if (!flags.Given(name)) continue;
-    (void)Complain("apiserver", "warning: --" + name + " has no effect, so the API may differ from what you asked for",
-                   kPass);
+    (void)Complain("tool component apiserver",
+                   "warning: --" + name + " has no effect, so the API may differ from what you asked for", kPass);
   }
 }
 
@@ -171,33 +172,34 @@ int RunApiserver(int argc, char** argv) {
   std::vector<std::string> apis;
   flags.List("runtime-config", &apis);
   if (argv[0] == kKubeApiserver && WantsHelp(argc, argv)) {
-    std::printf("%s", UpstreamHelp(kKubeApiserver, flags, "apiserver").c_str());
+    std::printf("%s", UpstreamHelp(kKubeApiserver, flags, "tool component apiserver").c_str());
     return kPass;
   }
-  if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("apiserver", status.message(), kUsage);
+  if (Status status = flags.Parse(argc, argv); !status.ok())
+    return Complain("tool component apiserver", status.message(), kUsage);
   const Status supported = argv[0] == kKubeApiserver ? CheckSettingsOfSuite(flags, line, apis) : Status::Ok();
-  if (!supported.ok()) return Complain("apiserver", supported.message(), kUsage);
+  if (!supported.ok()) return Complain("tool component apiserver", supported.message(), kUsage);
   WarnOfIgnoredApiFlags(flags, line);
   if (!issuers.empty()) line.issuer = issuers.front();
   if (!network.empty() && line.advertise_address.empty()) {
-    return Complain("apiserver",
+    return Complain("tool component apiserver",
                     "--network-namespace needs --advertise-address: the address to listen at in that network", kUsage);
   }
   if (process.die_with_parent) runtime::posix::DieWithParent();
   TakeAllDescriptors();
   runtime::posix::HoldingEnv env(PosixOptionsOf(process), 300ms);
   if (Status known = CheckPlugins(env, line.enabled_plugins); !known.ok()) {
-    return Complain("apiserver", known.message(), kUsage);
+    return Complain("tool component apiserver", known.message(), kUsage);
   }
   if (Status made = MakeServingCertificate(line, env.Wall()); !made.ok()) {
-    return Complain("apiserver", "--cert-dir: " + made.message(), kEnvironment);
+    return Complain("tool component apiserver", "--cert-dir: " + made.message(), kEnvironment);
   }
   if (!line.tokens.issuer_url.empty() || !line.tokens.config.empty()) {
     const Result<std::string> known = runtime::ReadFileOrFolder(env.disk(), Authorities(env.disk()));
     if (known.ok()) line.tokens.authorities = *known;
   }
   Result<apiserver::ServerOptions> options = apiserver::ReadOptions(line, env.disk());
-  if (!options.ok()) return Complain("apiserver", options.status().message(), kUsage);
+  if (!options.ok()) return Complain("tool component apiserver", options.status().message(), kUsage);
   options->architecture = kArchitecture;
   if (options->audit.file) {
     options->audit.file->print = [](std::string_view line) {
@@ -208,7 +210,7 @@ int RunApiserver(int argc, char** argv) {
   if (!network.empty()) DialIn(network, line.advertise_address, *options);
   env.HandleSignals([&](int) { env.Stop(0); });
   auto server = apiserver::Server::Create(env, *options);
-  if (!server.ok()) return Complain("apiserver", server.status().message(), kUsage);
+  if (!server.ok()) return Complain("tool component apiserver", server.status().message(), kUsage);
   Status listening = (*server)->Listen([&] {
     env.Release();
     env.After(1s, runtime::posix::ReturnFreeHeap);  // what the start has needed
@@ -217,7 +219,7 @@ int RunApiserver(int argc, char** argv) {
     Announce(process.ready_fd, static_cast<int>(ParseInt(address.substr(address.rfind(':') + 1)).value_or(0)));
   });
   if (listening.ok()) listening = ListenIn(network, **server, line.advertise_address);
-  if (!listening.ok()) return Complain("apiserver", listening.message(), kEnvironment);
+  if (!listening.ok()) return Complain("tool component apiserver", listening.message(), kEnvironment);
   return env.Run();
 }
 

@@ -1,4 +1,4 @@
-// kubeproof bgp-speaker: announces the external addresses of Services for one node.
+// kubeproof tool component bgp-speaker: announces the external addresses of Services for one node.
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/components/bgp_flags.h"
@@ -8,7 +8,7 @@
 namespace kp::cli {
 
 int RunBgpSpeaker(int argc, char** argv) {
-  constexpr std::string_view kSubcommand = "bgp-speaker";
+  constexpr std::string_view kSubcommand = "tool component bgp-speaker";
   ProcessFlags process{.name = "bgp-speaker"};
   BgpFlags bgp;
   std::string kubeconfig;

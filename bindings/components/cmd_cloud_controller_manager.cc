@@ -1,4 +1,4 @@
-// kubeproof cloud-controller-manager: upstream's flag names, with a cloud that is a file.
+// kubeproof tool component cloud-controller-manager: upstream's flag names, with a cloud that is a file.
 #include <algorithm>
 
 #include "bindings/cli/commands.h"
@@ -10,7 +10,7 @@
 namespace kp::cli {
 namespace {
 
-constexpr const char* kName = "cloud-controller-manager";
+constexpr const char* kName = "tool component cloud-controller-manager";
 
 struct CloudFlags {
   std::string provider = "local";
@@ -52,7 +52,7 @@ struct CloudFlags {
 }  // namespace
 
 int RunCloudControllerManager(int argc, char** argv) {
-  ProcessFlags process{.name = kName};
+  ProcessFlags process{.name = "cloud-controller-manager"};
   std::string kubeconfig;
   controllers::ManagerOptions options;
   std::vector<std::string> controllers;

@@ -1,4 +1,4 @@
-// kubeproof controller-manager: upstream's flag names, where they mean something here.
+// kubeproof tool component controller-manager: upstream's flag names, where they mean something here.
 #include <cstdlib>
 
 #include "bindings/cli/commands.h"
@@ -94,7 +94,7 @@ int RunControllerManager(int argc, char** argv) {
   flags.List("csi-driver", &options.csi_drivers);
   for (DurationFlag& duration : durations) flags.DurationText(duration.name, &duration.text);
   AddIgnored(flags);
-  constexpr const char* kName = "controller-manager";
+  constexpr const char* kName = "tool component controller-manager";
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain(kName, status.message(), kUsage);
   if (kubeconfig.empty()) return Complain(kName, "--kubeconfig is required", kUsage);
   for (const DurationFlag& duration : durations) {

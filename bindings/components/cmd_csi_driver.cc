@@ -1,4 +1,4 @@
-// kubeproof csi-driver: a folder of this machine as a storage driver.
+// kubeproof tool component csi-driver: a folder of this machine as a storage driver.
 #include <filesystem>
 
 #include "bindings/cli/commands.h"
@@ -9,8 +9,8 @@
 namespace kp::cli {
 
 int RunCsiDriver(int argc, char** argv) {
-  constexpr const char* kName = "csi-driver";
-  ProcessFlags process{.name = kName};
+  constexpr const char* kName = "tool component csi-driver";
+  ProcessFlags process{.name = "csi-driver"};
   fixtures::FolderDriverOptions options;
   std::string kubelet;
   std::vector<std::string> topology;

@@ -1,4 +1,4 @@
-// kubeproof device-driver: a driver of devices that there are not.
+// kubeproof tool component device-driver: a driver of devices that there are not.
 #include <filesystem>
 
 #include "bindings/cli/commands.h"
@@ -8,8 +8,8 @@
 namespace kp::cli {
 
 int RunDeviceDriver(int argc, char** argv) {
-  constexpr const char* kName = "device-driver";
-  ProcessFlags process{.name = kName};
+  constexpr const char* kName = "tool component device-driver";
+  ProcessFlags process{.name = "device-driver"};
   fixtures::DeviceDriverOptions options;
   std::string kubelet;
   std::string cdi;

@@ -1,4 +1,4 @@
-// kubeproof dns: the names of a cluster, for its pods.
+// kubeproof tool component dns: the names of a cluster, for its pods.
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "fixtures/host/firewall_feed.h"
@@ -76,10 +76,12 @@ int RunDns(int argc, char** argv) {
   Flags flags;
   process.AddTo(flags);
   dns.AddTo(flags);
-  if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("dns", status.message(), kUsage);
-  if (dns.kubeconfig.empty()) return Complain("dns", "--kubeconfig is required", kUsage);
-  if (dns.listen.empty()) return Complain("dns", "--listen is required: IP:PORT, such as 169.254.20.10:53", kUsage);
-  return RunComponent("dns", process, [&](runtime::Env& env) {
+  if (Status status = flags.Parse(argc, argv); !status.ok())
+    return Complain("tool component dns", status.message(), kUsage);
+  if (dns.kubeconfig.empty()) return Complain("tool component dns", "--kubeconfig is required", kUsage);
+  if (dns.listen.empty())
+    return Complain("tool component dns", "--listen is required: IP:PORT, such as 169.254.20.10:53", kUsage);
+  return RunComponent("tool component dns", process, [&](runtime::Env& env) {
     // A component of a process has no other.
     return Start(static_cast<runtime::posix::PosixEnv&>(env), dns);
   });

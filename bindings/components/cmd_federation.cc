@@ -1,4 +1,4 @@
-// kubeproof federation: places objects on several clusters.
+// kubeproof tool component federation: places objects on several clusters.
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "reference/addons/federation/federation.h"
@@ -25,8 +25,8 @@ Status ReadMembers(runtime::Disk& disk, const std::string& kubeconfig, const std
 }  // namespace
 
 int RunFederation(int argc, char** argv) {
-  constexpr const char* kCommand = "federation";
-  ProcessFlags process{.name = kCommand};
+  constexpr const char* kCommand = "tool component federation";
+  ProcessFlags process{.name = "federation"};
   std::string kubeconfig;
   std::string context;
   std::string period = "10s";

@@ -1,4 +1,4 @@
-// kubeproof ingress: an Ingress controller, with the bundled proxy, HAProxy or nginx.
+// kubeproof tool component ingress: an Ingress controller, with the bundled proxy, HAProxy or nginx.
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "fixtures/host/proxy_processes.h"
@@ -178,9 +178,10 @@ int RunIngress(int argc, char** argv) {
   own.AddTo(flags);
   Status usable = flags.Parse(argc, argv);
   if (usable.ok()) usable = own.Check();
-  if (!usable.ok()) return Complain("ingress", usable.message(), kUsage);
+  if (!usable.ok()) return Complain("tool component ingress", usable.message(), kUsage);
   TakeAllDescriptors();
-  return RunComponent("ingress", process, [&own](runtime::Env& env) { return StartIngressComponent(env, own); });
+  return RunComponent("tool component ingress", process,
+                      [&own](runtime::Env& env) { return StartIngressComponent(env, own); });
 }
 
 }  // namespace kp::cli

@@ -1,4 +1,4 @@
-// kubeproof kubelet: a node. Upstream's flag names.
+// kubeproof tool component kubelet: a node. Upstream's flag names.
 #include <sys/resource.h>
 #include <sys/utsname.h>
 #include <unistd.h>
@@ -246,7 +246,7 @@ Status TakeConfigFile(const std::string& path, Flags& flags) {
   const auto config = ParseKubeletConfig(*text, std::filesystem::absolute(path).parent_path());
   if (!config.ok()) return wrong(config.status());
   if (!config->others.empty()) {
-    std::fprintf(stderr, "kubeproof kubelet: %s: ignored, not supported here: %s\n", path.c_str(),
+    std::fprintf(stderr, "kubeproof tool component kubelet: %s: ignored, not supported here: %s\n", path.c_str(),
                  Join(config->others, ", ").c_str());
   }
   const Status taken = flags.ParseOthers(config->flags);
@@ -357,51 +357,53 @@ int RunKubelet(int argc, char** argv) {
   flags.IgnoredSwitch("register-node");
   Status parsed = flags.Parse(argc, argv);
   if (parsed.ok() && !config_file.empty()) parsed = TakeConfigFile(config_file, flags);
-  if (!parsed.ok()) return Complain("kubelet", parsed.message(), kUsage);
-  if (certificate_flags.kubeconfig.empty()) return Complain("kubelet", "--kubeconfig is required", kUsage);
+  if (!parsed.ok()) return Complain("tool component kubelet", parsed.message(), kUsage);
+  if (certificate_flags.kubeconfig.empty())
+    return Complain("tool component kubelet", "--kubeconfig is required", kUsage);
   if (options.node.name.empty())
-    return Complain("kubelet", "--hostname-override is required: the name of the node", kUsage);
+    return Complain("tool component kubelet", "--hostname-override is required: the name of the node", kUsage);
   if (runtime_flags.kind == "process" || !runtime_flags.endpoint.empty()) {
     DescribeMachine(runtime_flags.process.folder, options);
   } else if (!options.csi.endpoints.empty()) {
-    return Complain("kubelet", "--csi-driver needs real containers: --runtime process", kUsage);
+    return Complain("tool component kubelet", "--csi-driver needs real containers: --runtime process", kUsage);
   }
   Status valid = runtime_flags.Check();
   if (valid.ok()) valid = node_flags.Take();
   if (valid.ok()) valid = eviction_flags.Read(options.eviction);
-  if (!valid.ok()) return Complain("kubelet", valid.message(), kUsage);
+  if (!valid.ok()) return Complain("tool component kubelet", valid.message(), kUsage);
   if (runtime_flags.has_network()) ServeInNodeNetwork(runtime_flags.process.network, options);
   if (process.name.empty()) process.name = "kubelet-" + options.node.name;
-  return RunComponent("kubelet", process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-    std::vector<std::string> addresses = {options.node.ip};
-    const bool elsewhere = server_flags.address != options.node.ip && server_flags.address != "0.0.0.0";
-    if (elsewhere) addresses.push_back(server_flags.address);
-    const auto certificates = certificate_flags.Read(env, options.node.name, addresses);
-    if (!certificates.ok()) return certificates.status();
-    if (Status read = server_flags.Read(env, options.node.name, options.server); !read.ok()) return read;
-    if (Status locked = runtime_flags.LockDirectory(); !locked.ok()) return locked;
-    auto rules = std::make_shared<PacketRules>();
-    const auto begin = [&,
-                        rules](const client::KubeClientOptions& client) -> Result<std::unique_ptr<kubelet::Kubelet>> {
-      options.client = client;
-      auto containers = runtime_flags.Make(env, client, options.node);
-      if (!containers.ok()) return containers.status();
-      if (Status made = rules->Make(env, client, proxy_flags, runtime_flags, options); !made.ok()) return made;
-      return kubelet::Kubelet::Create(env, options, std::move(*containers));
-    };
-    if (certificate_flags.AreRequested()) {
-      return std::unique_ptr<runtime::Actor>(
-          std::make_unique<kubelet::JoiningNode>(env, *certificates, begin, [rules](const transport::TlsOptions& tls) {
-            return rules->proxy ? rules->proxy->RenewCertificate(tls) : Status::Ok();
-          }));
-    }
-    auto made = begin(certificates->client);
-    if (!made.ok()) return made.status();
-    auto node = std::make_unique<NodeProcess>();
-    node->kubelet = std::move(*made);
-    node->rules = std::move(rules);
-    return std::unique_ptr<runtime::Actor>(std::move(node));
-  });
+  return RunComponent(
+      "tool component kubelet", process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
+        std::vector<std::string> addresses = {options.node.ip};
+        const bool elsewhere = server_flags.address != options.node.ip && server_flags.address != "0.0.0.0";
+        if (elsewhere) addresses.push_back(server_flags.address);
+        const auto certificates = certificate_flags.Read(env, options.node.name, addresses);
+        if (!certificates.ok()) return certificates.status();
+        if (Status read = server_flags.Read(env, options.node.name, options.server); !read.ok()) return read;
+        if (Status locked = runtime_flags.LockDirectory(); !locked.ok()) return locked;
+        auto rules = std::make_shared<PacketRules>();
+        const auto begin =
+            [&, rules](const client::KubeClientOptions& client) -> Result<std::unique_ptr<kubelet::Kubelet>> {
+          options.client = client;
+          auto containers = runtime_flags.Make(env, client, options.node);
+          if (!containers.ok()) return containers.status();
+          if (Status made = rules->Make(env, client, proxy_flags, runtime_flags, options); !made.ok()) return made;
+          return kubelet::Kubelet::Create(env, options, std::move(*containers));
+        };
+        if (certificate_flags.AreRequested()) {
+          return std::unique_ptr<runtime::Actor>(std::make_unique<kubelet::JoiningNode>(
+              env, *certificates, begin, [rules](const transport::TlsOptions& tls) {
+                return rules->proxy ? rules->proxy->RenewCertificate(tls) : Status::Ok();
+              }));
+        }
+        auto made = begin(certificates->client);
+        if (!made.ok()) return made.status();
+        auto node = std::make_unique<NodeProcess>();
+        node->kubelet = std::move(*made);
+        node->rules = std::move(rules);
+        return std::unique_ptr<runtime::Actor>(std::move(node));
+      });
 }
 
 }  // namespace kp::cli

@@ -1,4 +1,4 @@
-// kubeproof load-balancer: serves the addresses that the local cloud gives to Services.
+// kubeproof tool component load-balancer: serves the addresses that the local cloud gives to Services.
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "reference/addons/balancer/balancer.h"
@@ -8,7 +8,7 @@
 namespace kp::cli {
 
 int RunLoadBalancer(int argc, char** argv) {
-  constexpr std::string_view kSubcommand = "load-balancer";
+  constexpr std::string_view kSubcommand = "tool component load-balancer";
   ProcessFlags process{.name = "load-balancer"};
   std::string kubeconfig;
   std::string addresses;

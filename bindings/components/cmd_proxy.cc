@@ -1,4 +1,4 @@
-// kubeproof proxy: the rules of one node for Services, in a process of its own. Upstream's flag names.
+// kubeproof tool component proxy: the rules of one node for Services, in a process of its own. Upstream's flag names.
 #include <unistd.h>
 
 #include <cstdio>
@@ -61,13 +61,13 @@ class Printer : public proxy::Backend {
 int Print(const CommandLine& line, const ProcessFlags& process) {
   runtime::posix::PosixEnv env(PosixOptionsOf(process));
   const auto client = ReadKubeconfig(env.disk(), line.kubeconfig);
-  if (!client.ok()) return Complain("proxy", client.status().message(), kUsage);
+  if (!client.ok()) return Complain("tool component proxy", client.status().message(), kUsage);
   std::optional<std::string> text;
   const auto proxy = line.proxy.MakeWith(env, *client, line.node, line.node_ip, std::make_unique<Printer>(line, text));
-  if (!proxy.ok()) return Complain("proxy", proxy.status().message(), kUsage);
+  if (!proxy.ok()) return Complain("tool component proxy", proxy.status().message(), kUsage);
   // tidy: allow wait, because the proxy that writes `text` is destroyed first
   if (!env.RunUntil([&] { return text.has_value(); }, kPatience).ok()) {
-    return Complain("proxy", "the API server does not answer", kEnvironment);
+    return Complain("tool component proxy", "the API server does not answer", kEnvironment);
   }
   std::fputs(text->c_str(), stdout);
   return kPass;
@@ -75,10 +75,10 @@ int Print(const CommandLine& line, const ProcessFlags& process) {
 
 int CleanUp(const std::string& network) {
   // The rules would look as if they were not there.
-  if (geteuid() != 0) return Complain("proxy", "--cleanup needs root", kEnvironment);
+  if (geteuid() != 0) return Complain("tool component proxy", "--cleanup needs root", kEnvironment);
   for (const api::IpFamily family : api::kIpFamilies) {
     const Status removed = proxy::RemoveLeftovers(network, family, "");
-    if (!removed.ok()) return Complain("proxy", removed.message(), kEnvironment);
+    if (!removed.ok()) return Complain("tool component proxy", removed.message(), kEnvironment);
   }
   return kPass;
 }
@@ -91,19 +91,22 @@ int RunProxy(int argc, char** argv) {
   Flags flags;
   process.AddTo(flags);
   line.AddTo(flags);
-  if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("proxy", status.message(), kUsage);
+  if (Status status = flags.Parse(argc, argv); !status.ok())
+    return Complain("tool component proxy", status.message(), kUsage);
   if (line.cleanup) return CleanUp(line.network);
-  if (line.kubeconfig.empty()) return Complain("proxy", "--kubeconfig is required", kUsage);
-  if (line.node.empty()) return Complain("proxy", "--hostname-override is required: the name of the node", kUsage);
+  if (line.kubeconfig.empty()) return Complain("tool component proxy", "--kubeconfig is required", kUsage);
+  if (line.node.empty())
+    return Complain("tool component proxy", "--hostname-override is required: the name of the node", kUsage);
   if (process.name.empty()) process.name = "proxy-" + line.node;
   if (line.print) return Print(line, process);
-  return RunComponent("proxy", process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-    auto client = ReadKubeconfig(env.disk(), line.kubeconfig);
-    if (!client.ok()) return client.status();
-    std::string address = line.proxy.metrics_address;
-    if (address == kUsualMetricsAddress) address = UsualAddressIfFree(env, address);
-    return metrics::WithPort(env, {address}, line.proxy.Make(env, *client, line.node, line.node_ip, line.network));
-  });
+  return RunComponent(
+      "tool component proxy", process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
+        auto client = ReadKubeconfig(env.disk(), line.kubeconfig);
+        if (!client.ok()) return client.status();
+        std::string address = line.proxy.metrics_address;
+        if (address == kUsualMetricsAddress) address = UsualAddressIfFree(env, address);
+        return metrics::WithPort(env, {address}, line.proxy.Make(env, *client, line.node, line.node_ip, line.network));
+      });
 }
 
 }  // namespace kp::cli

@@ -1,4 +1,4 @@
-// kubeproof scheduler: upstream's flag names, where they mean something here.
+// kubeproof tool component scheduler: upstream's flag names, where they mean something here.
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
@@ -15,7 +15,7 @@ Status TakeConfiguration(const std::string& path, std::string& kubeconfig, sched
   auto configuration = ReadSchedulerConfig(path);
   if (!configuration.ok()) return {Code::kInvalidArgument, "--config: " + configuration.status().message()};
   if (!configuration->without_effect.empty()) {
-    std::fprintf(stderr, "kubeproof scheduler: %s: these settings have no effect: %s\n", path.c_str(),
+    std::fprintf(stderr, "kubeproof tool component scheduler: %s: these settings have no effect: %s\n", path.c_str(),
                  Join(configuration->without_effect, ", ").c_str());
   }
   if (!configuration->kubeconfig.empty()) kubeconfig = configuration->kubeconfig;
@@ -49,17 +49,19 @@ int RunScheduler(int argc, char** argv) {
   flags.Ignored("emulated-version");
   Status usable = flags.Parse(argc, argv);
   if (usable.ok() && !config.empty()) usable = TakeConfiguration(config, kubeconfig, options);
-  if (!usable.ok()) return Complain("scheduler", usable.message(), kUsage);
-  if (kubeconfig.empty()) return Complain("scheduler", "--kubeconfig is required", kUsage);
-  return RunComponent("scheduler", process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-    auto client = ReadKubeconfig(env.disk(), kubeconfig);
-    if (!client.ok()) return client.status();
-    options.client = *client;
-    if (options.identity.empty()) options.identity = process.name + "_" + env.random().Fork("identity").Uuid();
-    const auto port = secure_port.Read(env);
-    if (!port.ok()) return port.status();
-    return metrics::WithPort(env, *port, scheduler::Scheduler::Create(env, options));
-  });
+  if (!usable.ok()) return Complain("tool component scheduler", usable.message(), kUsage);
+  if (kubeconfig.empty()) return Complain("tool component scheduler", "--kubeconfig is required", kUsage);
+  return RunComponent("tool component scheduler", process,
+                      [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
+                        auto client = ReadKubeconfig(env.disk(), kubeconfig);
+                        if (!client.ok()) return client.status();
+                        options.client = *client;
+                        if (options.identity.empty())
+                          options.identity = process.name + "_" + env.random().Fork("identity").Uuid();
+                        const auto port = secure_port.Read(env);
+                        if (!port.ok()) return port.status();
+                        return metrics::WithPort(env, *port, scheduler::Scheduler::Create(env, options));
+                      });
 }
 
 }  // namespace kp::cli

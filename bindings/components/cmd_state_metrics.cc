@@ -1,4 +1,5 @@
-// kubeproof state-metrics: the state of objects for Prometheus. The flag names are those of kube-state-metrics.
+// kubeproof tool component state-metrics: the state of objects for Prometheus. The flag names are those of
+// kube-state-metrics.
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "reference/metrics/serving/port.h"
@@ -7,8 +8,8 @@
 namespace kp::cli {
 
 int RunStateMetrics(int argc, char** argv) {
-  constexpr const char* kCommand = "state-metrics";
-  ProcessFlags process{.name = kCommand};
+  constexpr const char* kCommand = "tool component state-metrics";
+  ProcessFlags process{.name = "state-metrics"};
   std::string kubeconfig;
   std::string host = "127.0.0.1";
   int port = 8080;

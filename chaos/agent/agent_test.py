@@ -108,7 +108,7 @@ class Agents(unittest.TestCase):
         cls.folder = tempfile.mkdtemp(prefix="kp-agents-")
         cls.cluster = RealCluster(program, "--nodes=2")
         cls.admin = Admin(cls.cluster.kubeconfig)
-        manifest = subprocess.run([program, "agent", "--manifest"], capture_output=True, check=True).stdout
+        manifest = subprocess.run([program, "chaos", "agent", "--manifest"], capture_output=True, check=True).stdout
         for each in yaml.safe_load_all(manifest):
             cls.admin.call(COLLECTIONS[each["kind"]], each)
         cls.agents = {node: cls.start_agent(node, line) for node, line in cls.kubelets().items()}
@@ -146,7 +146,7 @@ class Agents(unittest.TestCase):
         with open(path, "w", encoding="utf-8") as file:
             yaml.safe_dump(config, file)
         return subprocess.Popen(
-            [program, "agent", "--node=" + node, "--kubeconfig=" + path, "--network=" + network.group(1),
+            [program, "chaos", "agent", "--node=" + node, "--kubeconfig=" + path, "--network=" + network.group(1),
              f"--journal={cls.folder}/{node}", "--log-level=warning", "--die-with-parent"])
 
     def chaos(self, action: str, *faults: dict[str, Any]) -> tuple[int, str]:
@@ -156,7 +156,7 @@ class Agents(unittest.TestCase):
         path = self.folder + "/own.yaml"
         with open(path, "w", encoding="utf-8") as file:
             file.write(text)
-        flags = ["--allow-disruptive", f"--output={self.folder}/out"] if action == "run" else []
+        flags = ["--allow-disruptive", f"--out={self.folder}/out"] if action == "run" else []
         done = subprocess.run([program, "chaos", action, path, "--kubeconfig=" + self.cluster.kubeconfig, *flags],
                               capture_output=True, text=True, check=False, timeout=200)
         return done.returncode, done.stdout + done.stderr
@@ -301,7 +301,7 @@ class Agents(unittest.TestCase):
 
     def test_runs_an_experiment_of_the_library(self) -> None:
         done = subprocess.run([program, "chaos", "run", "node-frozen", "--kubeconfig=" + self.cluster.kubeconfig,
-                               "--allow-disruptive", f"--output={self.folder}/out"], capture_output=True, text=True,
+                               "--allow-disruptive", f"--out={self.folder}/out"], capture_output=True, text=True,
                               check=False, timeout=200)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertRegex(done.stdout, "node-. [0-9]+ threads? stood still")

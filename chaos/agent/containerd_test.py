@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""An agent as a pod: the DaemonSet that `kubeproof agent --manifest` prints, on a node with containerd.
+"""An agent as a pod: the DaemonSet that `kubeproof chaos agent --manifest` prints, on a node with containerd.
 
 Exits with 77 where containerd cannot run.
 """
@@ -58,8 +58,8 @@ def check(program: str, kubectl: str, containerd: Containerd) -> None:
     cluster = Here(program)
     try:
         user = User([*Here.enter, kubectl], cluster, "node-1")
-        manifest = subprocess.run([program, "agent", "--manifest", "--image", IMAGE], capture_output=True, text=True,
-                                  check=True).stdout
+        manifest = subprocess.run([program, "chaos", "agent", "--manifest", "--image", IMAGE], capture_output=True,
+                                  text=True, check=True).stdout
         user.k("apply", "-f", "-", stdin=manifest)
         space = ["--namespace=kubeproof-agents"]
         said = ["logs", "daemonset/agent", *space]
@@ -79,7 +79,7 @@ def check(program: str, kubectl: str, containerd: Containerd) -> None:
         with open(containerd.folder + "/own.yaml", "w", encoding="utf-8") as file:
             json.dump(text, file)
         ran = subprocess.run([*Here.enter, program, "chaos", "run", file.name, "--kubeconfig=" + cluster.kubeconfig,
-                              "--allow-disruptive", f"--output={containerd.folder}/out"],
+                              "--allow-disruptive", f"--out={containerd.folder}/out"],
                              capture_output=True, text=True, check=False, timeout=120)
         print(ran.stdout + ran.stderr)
         assert ran.returncode == 0, user.k(*said)

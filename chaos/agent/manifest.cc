@@ -107,7 +107,7 @@ REAL_NODES
       containers:
       - name: agent
         image: IMAGE
-        command: [kubeproof, agent, --node=$(NODE_NAME), --journal=/journalLIMIT]
+        command: [kubeproof, chaos, agent, --node=$(NODE_NAME), --journal=/journalLIMIT]
         env:
         - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
         resources: {requests: {cpu: 100m, memory: 32Mi}}  # faults must begin on time on a busy node

@@ -140,8 +140,8 @@ class Node:
     def __init__(self, program: str, kubeconfig: str, folder: str) -> None:
         self.journal = folder + "/journal"
         self.log = open(folder + "/agent.log", "ab")  # noqa: SIM115
-        self.command = [program, "agent", "--node=" + NODE, "--kubeconfig=" + kubeconfig, "--journal=" + self.journal,
-                        "--log-level=warning", "--die-with-parent"]
+        self.command = [program, "chaos", "agent", "--node=" + NODE, "--kubeconfig=" + kubeconfig,
+                        "--journal=" + self.journal, "--log-level=warning", "--die-with-parent"]
         self.process: Optional[subprocess.Popen[bytes]] = None
         self.keep()
 
@@ -155,7 +155,7 @@ class Node:
         for name in os.listdir("/proc"):
             if name.isdigit():
                 words = read(f"/proc/{name}/cmdline").split("\0")
-                if words[1:3] == ["agent", word] and any(self.journal in each for each in words):
+                if words[1:4] == ["chaos", "agent", word] and any(self.journal in each for each in words):
                     found.append(int(name))
         return found
 
@@ -260,8 +260,8 @@ class Trial:
             with contextlib.suppress(ProcessLookupError):  # a helper ends with its injector
                 os.kill(pid, signal.SIGKILL)
         self.node.process.wait()
-        said = subprocess.run([program, "agent", "clean", "--journal=" + self.node.journal], capture_output=True,
-                              text=True, check=True).stdout
+        said = subprocess.run([program, "chaos", "agent", "clean", "--journal=" + self.node.journal],
+                              capture_output=True, text=True, check=True).stdout
         assert sorted(said.split("\n"))[1:] == sorted(name + ": undone" for name in names), said
         assert wait_until(lambda: self.victim.look() == self.before, 30), "clean has left something"
 

@@ -20,7 +20,7 @@ Duration DrawBetween(Random& random, Duration low, Duration high) {
 
 }  // namespace
 
-// As reports have them: some differ from the names in `kubeproof run`.
+// As reports have them: some differ from the names in `kubeproof history record`.
 std::string_view PlannedFault::Name() const {
   if (one_way) return "one-way-partition";
   switch (fault.kind) {

@@ -1,5 +1,5 @@
 #!/usr/bin/env -S sh -c 'exec "${0%/*}/../../.ci/python" "$0" "$@"'
-"""How many random one-line changes of the sources do the tests notice? `kubeproof mutants --generate` runs this.
+"""How many random one-line changes of the sources do the tests notice? `kubeproof tool mutants --generate` runs this.
 
 Draws the changes, builds a program that has them all, each to be switched on by its name, and runs with each the test
 programs, then the behaviours in the simulator, as far as they run the code that was changed, until one notices.
@@ -193,10 +193,10 @@ def by_behaviours(names: list[str]) -> dict[str, str]:
     if not names:
         return {}
     say(f"running the behaviours for the {len(names)} that are left")
-    run = subprocess.run([*SANDBOX, PROGRAM, "mutants", "--crashes", "-o", "json", "--name", ",".join(names)],
+    run = subprocess.run([*SANDBOX, PROGRAM, "tool", "mutants", "--crashes", "-o", "json", "--only", ",".join(names)],
                          stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, check=False)
     if run.returncode not in (0, 1):
-        raise Stop(f"`kubeproof mutants` ended with {run.returncode}:\n{run.stderr[-2000:]}")
+        raise Stop(f"`kubeproof tool mutants` ended with {run.returncode}:\n{run.stderr[-2000:]}")
     return {row["name"]: (row["by"] or row["crashed"])[0]
             for row in json.loads(run.stdout)["mutants"] if row["by"] or row["crashed"]}
 
@@ -225,7 +225,7 @@ def report(drawn: dict[str, draw.Drawn], noticed: dict[str, str], arguments: arg
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(prog="kubeproof mutants", description=__doc__.split("\n")[0])
+    parser = argparse.ArgumentParser(prog="kubeproof tool mutants", description=__doc__.split("\n")[0])
     parser.add_argument("--generate", type=int, required=True, metavar="N", help="how many changes")
     parser.add_argument("--seed", type=int, default=1, help="by which they are drawn")
     parser.add_argument("--folder", default="reference", help="of the sources that are changed, from the root")
@@ -248,7 +248,7 @@ def main() -> int:
         else:
             noticed = by_all(drawn, meet_all(test_programs()))
     except Stop as stop:
-        say(f"kubeproof mutants: {stop}")
+        say(f"kubeproof tool mutants: {stop}")
         return stop.code
     report(drawn, noticed, arguments)
     return 0

@@ -62,7 +62,8 @@ class DeviceDriver(unittest.TestCase):
             events = self.admin.call("/api/v1/namespaces/default/events")["items"]
             return any(f"DRA driver {DRIVER} is not registered" in event.get("message", "") for event in events)
         self.assertTrue(wait_until(is_told, 30), self.status())
-        type(self).driver = subprocess.Popen([program, "device-driver", f"--kubelet-dir={self.folder}/node-1",
+        type(self).driver = subprocess.Popen([program, "tool", "component", "device-driver",
+                                              f"--kubelet-dir={self.folder}/node-1",
                                               "--log-level=warning", "--die-with-parent"])
         self.assertTrue(wait_until(lambda: self.status()["phase"] == "Succeeded", 60), self.status())
         self.assertEqual(os.listdir(f"{self.folder}/node-1/cdi"), [])

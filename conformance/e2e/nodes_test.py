@@ -143,7 +143,8 @@ class Rules(unittest.TestCase):
                 self.assertIn("--rules: " + why, self.complaint(rules))
 
     def test_the_example_of_the_help_is_taken_however_it_is_saved(self):
-        said = subprocess.run([program, "nodes", "--help"], capture_output=True, text=True, check=True).stdout
+        said = subprocess.run([program, "tool", "component", "nodes", "--help"], capture_output=True, text=True,
+                              check=True).stdout
         example = said[said.index("  - pods:"):]
         for saved in (example.encode(), example.replace("\n", "\r\n").encode("utf-8-sig"), example.encode("utf-16")):
             self.assertIn("--timeout", self.complaint(saved, "--timeout=0s"))

@@ -54,8 +54,8 @@ class DriverCase(unittest.TestCase):
 
     @classmethod
     def start_driver(cls):
-        cls.driver = subprocess.Popen([program, "csi-driver", f"--endpoint={cls.endpoint}", "--log-level=warning",
-                                       f"--folder={cls.folder}", "--die-with-parent"])
+        cls.driver = subprocess.Popen([program, "tool", "component", "csi-driver", f"--endpoint={cls.endpoint}",
+                                       "--log-level=warning", f"--folder={cls.folder}", "--die-with-parent"])
 
     def calls(self):
         with open(f"{self.folder}/calls", encoding="utf-8") as calls:

@@ -160,7 +160,7 @@ TEST(RunBaseline, IsRefusedIfAComparisonWouldMeanNothing) {
   EXPECT_THAT(refusal([](RunRecord& r) { r.results.clear(); }), HasSubstr("no test passed"));
   EXPECT_THAT(refusal([](RunRecord& r) { r.backends = {"sim"}; }), HasSubstr("on sim, not on remote"));
   EXPECT_THAT(refusal([](RunRecord& r) { r.mutant = "m"; }), HasSubstr("mutant"));
-  EXPECT_THAT(refusal([](RunRecord& r) { r.command = "kubeproof run"; }), HasSubstr("not of conform"));
+  EXPECT_THAT(refusal([](RunRecord& r) { r.command = "kubeproof history record"; }), HasSubstr("not of conform"));
   EXPECT_THAT(refusal([](RunRecord& r) { r.results.resize(1); }), HasSubstr("only 1 of the 3 selected"));
   EXPECT_THAT(refusal([](RunRecord& r) { r.results.push_back(Ended(Outcome::kFail, "down", "cluster/health/dns")); }),
               HasSubstr("was broken"));

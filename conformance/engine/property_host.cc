@@ -51,7 +51,7 @@ PlannedJob PlanProperty(std::string_view id, uint64_t first_seed, BackendHost& h
   job.behaviour.id = property->id;
   job.backend = host.name();
   job.seed = first_seed;
-  job.recipe = "kubeproof properties --id " + std::string(id) + " --seed " + std::to_string(first_seed);
+  job.recipe = "kubeproof tool properties --only " + std::string(id) + " --seed " + std::to_string(first_seed);
   return {job, &none, &host};
 }
 

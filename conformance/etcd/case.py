@@ -18,7 +18,7 @@ class Pair(unittest.TestCase):
         self.ours = self.server("kubeproof")
 
     def server(self, kind, members=None, flags=None):
-        program = ["etcd"] if kind == "etcd" else [self.kubeproof, "store"]
+        program = ["etcd"] if kind == "etcd" else [self.kubeproof, "tool", "component", "store"]
         server = Server(kind, program, members or self.members, self.flags if flags is None else flags)
         self.servers.append(server)
         return server

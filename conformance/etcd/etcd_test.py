@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""etcdctl, the JSON gateway, Python's etcd3 and Patroni on `kubeproof store`; all but the last on a stock etcd too,
+"""etcdctl, the JSON gateway, Python's etcd3 and Patroni on the bundled store; all but the last on a stock etcd too,
 and what both say is compared.
 
     etcd_test.py --kubeproof PROGRAM [--only TEXT] [-v]

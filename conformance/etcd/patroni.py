@@ -101,7 +101,7 @@ class Patroni(unittest.TestCase):
         self.folder = tempfile.mkdtemp(prefix="patroni-test-", dir="/tmp")
         if os.geteuid() == 0:
             shutil.chown(self.folder, USER)
-        self.store = Server("kubeproof", [self.kubeproof, "store"], members=3)
+        self.store = Server("kubeproof", [self.kubeproof, "tool", "component", "store"], members=3)
         self.nodes = [Node(f"node{i}", self.folder, self.store) for i in range(2)]
 
     def tearDown(self):

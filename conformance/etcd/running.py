@@ -129,7 +129,7 @@ class One(Pair):
         if kind == "etcd":
             said = target.ctl("snapshot", "restore", path, *flags)
         else:
-            said = run([self.kubeproof, "store", "restore", path, *flags])
+            said = run([self.kubeproof, "tool", "component", "store", "restore", path, *flags])
         self.assertEqual(0, said.code, said)
         member.data = data
         target.start(member)

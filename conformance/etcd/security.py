@@ -109,7 +109,7 @@ class Security(unittest.TestCase):
 
     def test_tls_between_all(self):
         authority, stranger = Authority(self.folder, "ours"), Authority(self.folder, "foreign")
-        server = self.keep(SecureServer([self.kubeproof, "store"], 3, authority))
+        server = self.keep(SecureServer([self.kubeproof, "tool", "component", "store"], 3, authority))
         for member in server.members:
             self.assertEqual("OK\n", server.ctl("put", member.name, "v", members=[member]).out)
         self.assertEqual(3, server.ctl("get", "", "--prefix", "--print-value-only").out.count("v"))
@@ -126,7 +126,7 @@ class Security(unittest.TestCase):
 
     def test_a_server_of_tls_can_be_checked(self):
         authority = Authority(self.folder, "ours")
-        server = self.keep(SecureServer([self.kubeproof, "store"], 1, authority))
+        server = self.keep(SecureServer([self.kubeproof, "tool", "component", "store"], 1, authority))
         certificate, key = server.user
         said = run([self.kubeproof, "conform", "--area", "store", "--id", "store/txn/runs-in-order", "--out",
                     os.path.join(self.folder, "run"), "--etcd-endpoints", server.members[0].client, "--etcd-cafile",
@@ -135,7 +135,7 @@ class Security(unittest.TestCase):
 
     def test_an_authority_that_another_vouches_for_is_trusted_by_itself(self):
         authority = Authority(self.folder, "ours", root=Authority(self.folder, "company"))
-        for program in (["etcd"], [self.kubeproof, "store"]):
+        for program in (["etcd"], [self.kubeproof, "tool", "component", "store"]):
             server = self.keep(SecureServer(program, 1, authority))
             self.assertEqual("OK\n", server.ctl("put", "k", "v").out, program)
         certificate, key = server.user
@@ -147,7 +147,7 @@ class Security(unittest.TestCase):
     def test_a_certificate_names_a_user_only_where_that_was_asked_for(self):
         authority = Authority(self.folder, "ours")
         root = authority.sign("root")
-        for program in (["etcd"], [self.kubeproof, "store"]):
+        for program in (["etcd"], [self.kubeproof, "tool", "component", "store"]):
             for names_users in (False, True):
                 server = self.keep(SecureServer(program, 1, authority, names_users))
                 for line in ("user add root:r", "role add root", "user grant-role root root", "auth enable"):
@@ -157,7 +157,7 @@ class Security(unittest.TestCase):
                                  (program, said))
 
     def test_other_clusters_are_refused(self):
-        server = self.keep(Server("kubeproof", [self.kubeproof, "store"], 3))
+        server = self.keep(Server("kubeproof", [self.kubeproof, "tool", "component", "store"], 3))
         victim = server.members[2]
         server.stop(victim)
         shutil.rmtree(victim.data)
@@ -167,12 +167,12 @@ class Security(unittest.TestCase):
         self.assertEqual("OK\n", server.ctl("put", "k", "v", members=server.members[:2]).out)
 
     def refusal(self, *flags):
-        said = run([self.kubeproof, "store", *flags])
+        said = run([self.kubeproof, "tool", "component", "store", *flags])
         self.assertNotEqual(0, said.code)
         return said.error
 
     def test_starts_that_cannot_work_say_why(self):
-        server = self.keep(Server("kubeproof", [self.kubeproof, "store"], 1))
+        server = self.keep(Server("kubeproof", [self.kubeproof, "tool", "component", "store"], 1))
         member = server.members[0]
         server.stop(member)
         ports = [f"http://127.0.0.1:{port}" for port in free_ports(2)]
@@ -193,14 +193,15 @@ class Security(unittest.TestCase):
                       self.refusal("--data-dir", os.path.join(self.folder, "y"), "--listen-client-urls", member.client))
 
     def test_hosts_and_peers_can_be_chosen(self):
-        for program in (["etcd"], [self.kubeproof, "store"]):
+        for program in (["etcd"], [self.kubeproof, "tool", "component", "store"]):
             server = self.keep(Server(program[0], program, 1, ["--host-whitelist", "127.0.0.1,friend"]))
             for host, status in (("friend", 200), ("friend:80", 200), ("stranger", 421)):
                 connection = http.client.HTTPConnection(server.members[0].client[7:], timeout=30)
                 connection.request("GET", "/version", headers={"Host": host})
                 self.assertEqual(status, connection.getresponse().status, (program, host))
         authority = Authority(self.folder, "ours")
-        server = self.keep(SecureServer([self.kubeproof, "store", "--peer-cert-allowed-cn", "member"], 3, authority))
+        server = self.keep(SecureServer([self.kubeproof, "tool", "component", "store", "--peer-cert-allowed-cn",
+                                         "member"], 3, authority))
         victim = server.members[2]
         server.stop(victim)
         other = authority.sign("other")
@@ -208,7 +209,7 @@ class Security(unittest.TestCase):
         self.waits_for(server.members[0], "refused a connection from 127.0.0.1", 'that of "other"')
 
     def test_certificates_of_their_own_making(self):
-        server = Server("kubeproof", [self.kubeproof, "store"], 0)
+        server = Server("kubeproof", [self.kubeproof, "tool", "component", "store"], 0)
         self.keep(server)
         for i in range(3):
             member = Member(f"m{i}", server.folder)
@@ -236,7 +237,8 @@ class Security(unittest.TestCase):
         authority = Authority(self.folder, "ours")
         port = free_ports(1)[0]
         # With what kubeadm writes beside the files.
-        self.keep(SecureServer([self.kubeproof, "store", "--listen-metrics-urls", f"http://127.0.0.1:{port}",
+        self.keep(SecureServer([self.kubeproof, "tool", "component", "store", "--listen-metrics-urls",
+                                f"http://127.0.0.1:{port}",
                                 "--feature-gates=InitialCorruptCheck=true", "--watch-progress-notify-interval=5s",
                                 "--snapshot-count=10000"], 1, authority))
         with urllib.request.urlopen(f"http://127.0.0.1:{port}/metrics", timeout=30) as answer:
@@ -250,7 +252,8 @@ class Security(unittest.TestCase):
         ports = [f"http://127.0.0.1:{port}" for port in free_ports(2)]
         member = Member("env", self.folder)
         with open(member.log, "wb") as log:
-            process = subprocess.Popen([self.kubeproof, "store", "--die-with-parent"], stdout=log, stderr=log,
+            process = subprocess.Popen([self.kubeproof, "tool", "component", "store", "--die-with-parent"], stdout=log,
+                                       stderr=log,
                                        env={"ETCD_INITIAL_CLUSTER_STATE": "", "ETCD_NAME": "env", "ETCD_DATA_DIR": member.data,
                                             "ETCD_LISTEN_CLIENT_URLS": ports[0], "ETCD_LISTEN_PEER_URLS": ports[1],
                                             "ETCD_INITIAL_ADVERTISE_PEER_URLS": ports[1]})

@@ -1,4 +1,4 @@
-"""Clusters of a stock etcd and of `kubeproof store`, started with the very same flags."""
+"""Clusters of a stock etcd and of `kubeproof tool component store`, started with the very same flags."""
 
 import json
 import os

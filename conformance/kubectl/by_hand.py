@@ -87,8 +87,9 @@ class ByHand:
 
     def start(self, *words: str) -> "subprocess.Popen[bytes]":
         with open(os.path.join(self.folder, "log"), "ab") as log:
-            self.processes.append(subprocess.Popen([self.program, *words], stdin=subprocess.DEVNULL, stdout=log,
-                                                   stderr=log, preexec_fn=die_with_parent))
+            self.processes.append(subprocess.Popen([self.program, "tool", "component", *words],
+                                                   stdin=subprocess.DEVNULL,
+                                                   stdout=log, stderr=log, preexec_fn=die_with_parent))
         return self.processes[-1]
 
     def kubeconfig(self, user: str) -> str:

@@ -63,8 +63,8 @@ class Mistakes(unittest.TestCase):
                            ("--no-such-flag", "unknown flag --no-such-flag")]:
             with self.subTest(flag):
                 others = [word for word in plane.apiserver_flags(0) if not word.startswith(flag.split("=")[0] + "=")]
-                run = subprocess.run([program, "apiserver", *others, flag], capture_output=True, text=True, timeout=30,
-                                     check=False)
+                run = subprocess.run([program, "tool", "component", "apiserver", *others, flag], capture_output=True,
+                                     text=True, timeout=30, check=False)
                 self.assertEqual((run.returncode, run.stderr.count("\n")), (2, 1), run.stderr)
                 self.assertIn(said, run.stderr)
 
@@ -207,7 +207,7 @@ class KubeletUnit(unittest.TestCase):
     def start_kubelet(self) -> "subprocess.Popen[bytes]":
         """As the unit does, with its files below a folder of the test."""
         with open(UNIT, encoding="utf-8") as unit:
-            [line] = re.findall(r"ExecStart=\S+ (.*) \$KUBELET_FLAGS", unit.read().replace("\\\n", ""))
+            [line] = re.findall(r"ExecStart=\S+ tool component (.*) \$KUBELET_FLAGS", unit.read().replace("\\\n", ""))
         words = line.replace("=/", f"={self.root}/").replace("%l", "by-hand").split()
         return plane.start(*words, "--kubeconfig=" + plane.kubeconfig("node"), "--node-ip=127.0.0.1",
                            "--host-network-only", f"--pods-end-with={self.lifeline.pid}", "--eviction-hard=",

@@ -45,8 +45,8 @@ class Nodes(KubectlCase):
 
 class Explain(KubectlCase):
     def explain(self, pod):
-        """What `kubeproof explain scheduling` says; the cluster is the one of $KUBECONFIG."""
-        return subprocess.run([self.cluster.program, "explain", "scheduling", pod],
+        """What `kubeproof tool explain scheduling` says; the cluster is the one of $KUBECONFIG."""
+        return subprocess.run([self.cluster.program, "tool", "explain", "scheduling", pod],
                               env=self.environment, capture_output=True, text=True, timeout=TIMEOUT, check=True).stdout
 
     def test_why_a_pod_is_where_it_is(self):
@@ -63,7 +63,7 @@ class Explain(KubectlCase):
         self.k("wait --for=condition=Ready pod/web pod/client --timeout=30s")
 
         def explain(target):
-            words = [self.cluster.program, "explain", "network", f"{self.namespace}/client", target]
+            words = [self.cluster.program, "tool", "explain", "network", f"{self.namespace}/client", target]
             return subprocess.run(words, env=self.environment, capture_output=True, text=True, timeout=TIMEOUT,
                                   check=False)
         page = f"{self.namespace}/web:80"

@@ -24,7 +24,7 @@ from tables import OUTCOMES, minutes, outcome_cells, outcomes, print_table, read
 STOCK_SETUPS = {"control-plane": ("--slow",),
                 "kubelets": ("--slow", "--real-containers", "--area", ",".join(AREAS_OF_NODES))}
 KUBEADM_SETUPS = {"kubeadm": (), "disruptive": ("--slow", "--allow-disruptive"),
-                  "dual-stack": ("--slow", "--focus", "services/dual-stack/*")}
+                  "dual-stack": ("--slow", "--only", "services/dual-stack/*")}
 SETUPS = [*STOCK_SETUPS, *KUBEADM_SETUPS, "corporate", "broken"]
 
 # The cells of a job's row after its name, and whether it met its target.

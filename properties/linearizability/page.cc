@@ -172,7 +172,7 @@ class Timeline {
 };
 
 constexpr const char* kHead = R"(<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="color-scheme" content="light dark"><title>kubeproof check</title>
+<html lang="en"><head><meta charset="utf-8"><meta name="color-scheme" content="light dark"><title>kubeproof history check</title>
 <style>body { font: 14px/1.45 sans-serif; margin: 24px; max-width: 1100px } pre { overflow-x: auto } .wide { overflow-x: auto; border: 1px solid #8884 }</style>
 </head><body>
 )";

@@ -26,7 +26,7 @@ std::vector<std::string> Names() {
 
 class JudgementOf : public testing::TestWithParam<std::string> {};
 
-// Campaigns try more: `kubeproof properties --id properties/judge/register --seeds 100000`.
+// Campaigns try more: `kubeproof tool properties --only properties/judge/register --seeds 100000`.
 TEST_P(JudgementOf, SaysWhatEveryOrderSays) {
   for (uint64_t seed = 0; seed < 2000; ++seed) {
     std::optional<std::string> wrong = Misjudged(GetParam(), seed);

@@ -130,8 +130,9 @@ std::vector<KnownBug> ProgressBugs() {
       {"25b", "waits-for-a-needless-snapshot", "etcd-io/raft#31", "raft-snapshot-state-needs-its-index",
        CaughtUpWithoutTheSnapshot},
       {"25c", "keeps-silent-with-a-full-window", "etcd-io/etcd#14633", "raft-full-window-silent", FullWindow},
-      {"25d", "argues-with-a-follower-that-contradicts-itself", "kubeproof run --mutant raft-ack-before-quorum",
-       "raft-argues-with-a-follower", FollowerContradictsItself},
+      {"25d", "argues-with-a-follower-that-contradicts-itself",
+       "kubeproof history record --mutant raft-ack-before-quorum", "raft-argues-with-a-follower",
+       FollowerContradictsItself},
       {"28", "takes-a-snapshot-of-an-earlier-term", "scylladb/scylladb#29092", "raft-snapshot-of-old-term",
        SnapshotOfAnEarlierTerm},
   };

@@ -2,8 +2,8 @@
 (() => {
   const run = JSON.parse(document.getElementById("run").textContent);
   // The results of an audit are checks of a workload, and each of them is an experiment.
-  const isAudit = run.command.startsWith("kubeproof chaos ");
-  const isOfChecks = /^kubeproof (chaos|check|compare|explore|hunt|mutants|properties|run|scenario|torture)\b/.test(run.command);
+  const isAudit = /^kubeproof (audit|chaos) /.test(run.command);
+  const isOfChecks = /^kubeproof (audit|chaos|conform compare|history|hunt|report|tool)\b/.test(run.command);
   const isOfOperator = /^kubeproof (--mutant \S+ )?hunt operator /.test(run.command);
   const noun = isOfOperator ? "trial" : isOfChecks ? "check" : run.results.length && !run.behaviours.length ? "test" : "behaviour";
 

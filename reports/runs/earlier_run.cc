@@ -17,6 +17,7 @@
 #include "reports/literal_text.h"
 #include "reports/replay_command.h"
 #include "reports/runs/report_file.h"
+#include "reports/stored_commands.h"
 
 namespace kp::cli {
 namespace {
@@ -24,6 +25,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr char kEarlier[] = "earlier";
+constexpr char kSoak[] = "hunt store --soak";
 constexpr size_t kNumberWidth = 4;
 constexpr int kHeadLines = 30;
 
@@ -57,7 +59,10 @@ std::string KeyOf(const std::string& directory) {
 std::string KindOf(std::string_view command) {
   ConsumePrefix(command, "kubeproof ");
   const std::vector<std::string_view> words = Split(command, ' ');
-  const bool has_target = words.size() > 1 && (words[0] == "hunt" || words[0] == "chaos");
+  if (command.starts_with(kSoak)) return kSoak;
+  constexpr std::string_view kGroups[] = {"chaos", "history", "hunt", "report", "tool"};
+  const bool has_target =
+      words.size() > 1 && (std::ranges::contains(kGroups, words[0]) || command.starts_with("conform compare"));
   std::string kind = has_target ? std::string(words[0]) + " " + std::string(words[1]) : std::string(words[0]);
   std::erase_if(kind, [](char c) { return c != ' ' && (c < 'a' || c > 'z'); });
   return kind;
@@ -85,7 +90,7 @@ EarlierRun RunIn(const fs::path& directory) {
     std::string_view text = line;
     if (ConsumePrefix(text, R"( "command": )")) {
       const auto command = api::ParseJson(text.substr(0, text.rfind('"') + 1));
-      run.command = command.ok() ? command->str() : "";
+      run.command = command.ok() ? reports::WithCurrentNames(command->AsString()) : "";
     }
     run.has_failed |= text.starts_with(R"(  "outcome": "fail")");
   }
@@ -135,6 +140,7 @@ void RemoveOwnFile(const fs::path& path) {
 
 // With `replaced`, the report in the directory is this run's already, and stays there.
 Status SetAside(const fs::path& directory, std::string kind, const std::optional<ReplacedReport>& replaced = {}) {
+  std::erase(kind, '-');
   std::ranges::replace(kind, ' ', '-');
   std::error_code error;
   fs::create_directories(directory / kEarlier, error);
@@ -195,7 +201,7 @@ Status SetAsideOtherRun(const std::string& directory) {
   if (Own().kind.empty() || Own().directories.contains(KeyOf(directory))) return Status::Ok();
   const EarlierRun run = RunIn(directory);
   // text of: the command line
-  const bool may_replace_failure = Own().kind.starts_with("hunt ")
+  const bool may_replace_failure = Own().kind.starts_with("hunt ") && Own().kind != kSoak
                                        ? std::ranges::contains(Own().words, std::string_view("--resume"))
                                        : IsRepeatedBy(run, directory);
   if (!run.kind.empty() && (run.kind != Own().kind || (run.has_failed && !may_replace_failure))) {
@@ -241,7 +247,8 @@ Status SetAsideEarlierSearch(const std::string& directory, const std::string& se
   const api::Value ledger = ReadJson(fs::path(directory) / "search.json");
   if (Own().kind.empty() || !IsOwnReportFile(directory + "/search.json")) return Status::Ok();
   const bool has_failed = (replaced && replaced->has_failed) || !ledger["findings"].empty();
-  const bool is_another = !ledger.is_null() && !MayBeSameCommand(ledger["options"].AsString(), settings);
+  const bool is_another =
+      !ledger.is_null() && !MayBeSameCommand(reports::WithCurrentNames(ledger["options"].AsString()), settings);
   return (has_failed && !resumes) || is_another ? SetAside(directory, Own().kind, replaced) : Status::Ok();
 }
 

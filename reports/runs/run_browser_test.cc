@@ -65,7 +65,8 @@ TEST_F(Browser, ListsEachRunOnce) {
 TEST_F(Browser, TakesTheVerdictOfAHistoryFromItsRecordIfItHasOne) {
   Write("runs/one/results.json", R"({"valid": "true", "seed": 1})");
   EXPECT_EQ(RunList::Open(folder_ / "runs")->Runs().at(0).good, true);
-  const reports::RunRecord run{.command = "kubeproof run", .claim = reports::Claim("it is valid").Refute("it crashed")};
+  const reports::RunRecord run{.command = "kubeproof history record",
+                               .claim = reports::Claim("it is valid").Refute("it crashed")};
   ASSERT_TRUE(WriteRun(folder_ / "runs/one", run, {.fields = R"({"seed": 1})", .has_page = true}).ok());
   const reports::RunEntry entry = RunList::Open(folder_ / "runs")->Runs().at(0);
   EXPECT_EQ(entry.good, false);

@@ -1,4 +1,4 @@
-// What an evaluation costs cel-go, beside `kubeproof bench cel`. Reads a file with
+// What an evaluation costs cel-go, beside `kubeproof tool bench cel`. Reads a file with
 //
 //	{"variables": {"self": ...}, "expressions": ["..."], "seconds": 0.1}
 //

@@ -39,7 +39,7 @@ constexpr char kAcceptedFile[] = ".kubeproof-accepted.yaml";
 constexpr size_t kMostInDetail = 3;
 
 int Refuse(const Status& status) {
-  return Complain("chaos", status.message(), status.code() == Code::kInvalidArgument ? kUsage : kEnvironment);
+  return Complain("audit", status.message(), status.code() == Code::kInvalidArgument ? kUsage : kEnvironment);
 }
 
 // The file may have the rules of other commands too, so only a near miss of one of this audit's is an error.
@@ -123,9 +123,9 @@ class FileAuditRun {
     if (written.ok() && !outcomes.unresolved().empty())
       written = WriteReportFile(provided, files_.options.provided.TextWith(outcomes.unresolved()));
     if (std::error_code error; written.ok() && outcomes.unresolved().empty()) fs::remove(provided, error);
-    if (!written.ok()) codes_.push_back(Complain("chaos", written.message(), kEnvironment));
+    if (!written.ok()) codes_.push_back(Complain("audit", written.message(), kEnvironment));
     std::fputs(charts::OverviewText(outcomes, provided, IsVerbose()).c_str(), text_);
-    codes_.push_back(Conclude("chaos", record,
+    codes_.push_back(Conclude("audit", record,
                               {.directory = directory.ok() ? *directory : "",
                                .otherwise = DefaultDirectory::kNone,
                                .own = {.has_page = true, .summary = charts::SummaryOf(outcomes, record)},

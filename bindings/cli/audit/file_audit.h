@@ -1,4 +1,4 @@
-// `chaos audit` of charts and manifests, in clusters of its own.
+// `audit` of charts and manifests, in clusters of its own.
 #pragma once
 
 #include <string>

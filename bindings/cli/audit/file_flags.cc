@@ -12,14 +12,6 @@ Status Bad(std::string why) { return {Code::kInvalidArgument, std::move(why)}; }
 
 }  // namespace
 
-const std::vector<std::string>& FileAudit::FlagNames() {
-  static const std::vector<std::string> kNames = {
-      "values", "set",     "ci-values",        "release",    "skip-crds", "upgrade-from",   "with",
-      "nodes",  "jobs",    "emulated-version", "kubernetes", "stock",     "feature-gates",  "set-string",
-      "base",   "explore", "exclude",          "apply",      "offline",   "charts-of-files"};
-  return kNames;
-}
-
 void FileAudit::AddTo(Flags& parser) {
   parser.List("values", &options.plan.values_files);
   parser.List("set", &options.plan.settings);
@@ -61,9 +53,6 @@ Status FileAudit::Check(const Flags& parser, const std::vector<std::string>& che
   constexpr int kMostNodes = 20;
   chaos::charts::LifeOptions& life = options.life;
   chaos::charts::PlanOptions& inputs = options.plan;
-  Flags::Mode mode{.name = "with files", .uses = FlagNames()};
-  mode.uses.insert(mode.uses.end(), {"namespace", "only", "dry-run", "o", "out", "accept"});
-  if (Status valid = parser.CheckMode(mode); !valid.ok()) return valid;
   if (Status valid = stock.Check(/*real_containers=*/false); !valid.ok()) return valid;
   if (stock.given() && !emulated.empty()) return Bad("--kubernetes and --emulated-version cannot be used together");
   if (life.nodes < 2 || life.nodes > kMostNodes)

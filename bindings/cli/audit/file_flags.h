@@ -1,4 +1,4 @@
-// The flags of `chaos audit` for charts and manifests.
+// The flags of `audit` for charts and manifests.
 #pragma once
 
 #include <string>
@@ -11,8 +11,6 @@
 namespace kp::cli {
 
 struct FileAudit {
-  static const std::vector<std::string>& FlagNames();
-
   void AddTo(Flags& parser);
   // After parsing. Refuses the flags that need a cluster of the user's.
   Status Check(const Flags& parser, const std::vector<std::string>& checks);

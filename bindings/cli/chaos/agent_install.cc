@@ -31,7 +31,7 @@ struct InstallFlags {
   std::string pull_secret;
 };
 
-int Unavailable(const Status& status) { return Complain("agent", status.message(), kEnvironment); }
+int Unavailable(const Status& status) { return Complain("chaos agent", status.message(), kEnvironment); }
 
 Status CheckImageFlags(const InstallFlags& flags) {
   if (flags.image.name.empty()) {
@@ -89,7 +89,7 @@ void PrintAgent(const NodeAgent& agent) {
 int PrintAgents(const Result<std::vector<NodeAgent>>& agents) {
   if (!agents.ok()) return Unavailable(agents.status());
   for (const NodeAgent& agent : *agents) PrintAgent(agent);
-  return chaos::AgentsAreReady(*agents) ? kPass : Complain("agent", "the agents are not ready", kEnvironment);
+  return chaos::AgentsAreReady(*agents) ? kPass : Complain("chaos agent", "the agents are not ready", kEnvironment);
 }
 
 // With --archive, the user loads the image while the installation waits.
@@ -130,7 +130,7 @@ int CheckCluster(const InstallFlags& flags) {
   // Those who were allowed to give orders would otherwise reach the whole cluster after an upgrade.
   if (const auto limit = chaos::NamespacesOfAgents(objects->daemon_set);
       !limit.empty() && flags.choices.namespaces.empty()) {
-    return Complain("agent",
+    return Complain("chaos agent",
                     "the installed agents are limited to " + chaos::DescribeNamespaces(limit) +
                         ": give --namespaces again, or lift the limit with `kubeproof chaos agent uninstall`",
                     kUsage);
@@ -138,7 +138,7 @@ int CheckCluster(const InstallFlags& flags) {
   const std::vector<NodeAgent> agents = chaos::ExpectedAgents(*objects, flags.image.build ? kArchitecture : "");
   if (std::ranges::count(agents, NodeAgent::State::kExcluded, &NodeAgent::state) < std::ssize(agents)) return kPass;
   for (const NodeAgent& agent : agents) PrintAgent(agent);
-  return Complain("agent", "no node can run an agent", kEnvironment);
+  return Complain("chaos agent", "no node can run an agent", kEnvironment);
 }
 
 // Unless the agents keep their limit, the experimenters' Role goes until all of them have the new one.
@@ -164,11 +164,11 @@ int Grant(fixtures::Cluster& cluster, const AgentChoices& choices) {
 }
 
 int InstallAgents(const InstallFlags& flags) {
-  if (!flags.ground.foreign()) return DeliverImage("agent", flags.image);
+  if (!flags.ground.foreign()) return DeliverImage("chaos agent", flags.image);
   if (const int code = CheckCluster(flags); code != kPass) return code;
   chaos::AgentPodOptions options{.pull_secret = flags.pull_secret};
   if (flags.image.build) {
-    if (const int code = DeliverImage("agent", flags.image); code != kPass) return code;
+    if (const int code = DeliverImage("chaos agent", flags.image); code != kPass) return code;
     const auto digest = OwnBinaryDigest();
     if (!digest.ok()) return Unavailable(digest.status());
     options.binary_digest = *digest;
@@ -187,7 +187,7 @@ int InstallAgents(const InstallFlags& flags) {
 int ManageAgents(int argc, char** argv) {
   const std::string_view verb = argv[0];
   const auto flags = ParseInstallFlags(argc, argv);
-  if (!flags.ok()) return Complain("agent", flags.status().message(), kUsage);
+  if (!flags.ok()) return Complain("chaos agent", flags.status().message(), kUsage);
   if (verb == "install") return InstallAgents(*flags);
   const auto ground = ReachCluster(flags->ground);
   if (!ground.ok()) return Unavailable(ground.status());

@@ -1,4 +1,4 @@
-// The commands `kubeproof agent install`, `status` and `uninstall`.
+// The commands `kubeproof chaos agent install`, `status` and `uninstall`.
 #pragma once
 
 namespace kp::cli {

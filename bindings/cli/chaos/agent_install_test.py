@@ -1,5 +1,5 @@
 #!/usr/bin/env -S sh -c 'exec "${0%/*}/../../../.ci/python" "$0" "$@"'
-"""`kubeproof agent install`, `status` and `uninstall` on simulated nodes. The test writes the agents' Leases."""
+"""`kubeproof chaos agent install`, `status` and `uninstall` on simulated nodes. The test writes the agents' Leases."""
 
 import datetime
 import json
@@ -45,9 +45,10 @@ class Install(ChaosCase):
 
     def report(self, hours_from_now: int) -> None:
         renewed = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(hours=hours_from_now)
-        lacks = {"chaos.kubeproof/lacks": json.dumps({"kill": "the test says so"})}
+        facts = {"chaos.kubeproof/lacks": json.dumps({"kill": "the test says so"}),
+                 "chaos.kubeproof/node": json.dumps({"clockMs": 1, "loadPercent": 0})}
         self.admin.call(f"/apis/coordination.k8s.io/v1{AGENTS}/leases", {
-            "metadata": {"name": "node-1", "annotations": lacks},
+            "metadata": {"name": "node-1", "annotations": facts},
             "spec": {"leaseDurationSeconds": 40, "renewTime": renewed.strftime("%Y-%m-%dT%H:%M:%S.%fZ")}})
 
     def pod(self) -> Any:
@@ -62,9 +63,11 @@ class Install(ChaosCase):
         self.addCleanup(registry.process.kill)
         self.admin.call("/api/v1/nodes", {"metadata": {"name": "windows", "labels": {
             "kubernetes.io/os": "windows", "kubernetes.io/arch": "amd64"}}})
-        self.assertIn("node-1: no agent: its containers are simulated", self.expect(3, "agent", "status", cluster))
+        self.assertIn("node-1: no agent: its containers are simulated", self.expect(3, "chaos", "agent", "status",
+                                                                                    cluster))
         self.report(1)
-        said = self.expect(0, "agent", "install", cluster, f"--image={registry.address}/kubeproof:1", "--faults=kill")
+        said = self.expect(0, "chaos", "agent", "install", cluster, f"--image={registry.address}/kubeproof:1",
+                           "--faults=kill")
         self.assertIn(f"pushed {registry.address}/kubeproof:1@sha256:", said)
         self.assertEqual(registry.call("GET", "/v2/kubeproof/tags/list")[0], 200)
         self.assertIn("\n  kill: the test says so\n", said)
@@ -75,15 +78,15 @@ class Install(ChaosCase):
 
         self.admin.call(f"/api/v1{AGENTS}/configmaps",
                         {"metadata": {"name": "a", "labels": {"chaos.kubeproof/run": "a"}}})
-        self.assertIn("an experiment is using the agents", self.expect(3, "agent", "uninstall", cluster))
+        self.assertIn("an experiment is using the agents", self.expect(3, "chaos", "agent", "uninstall", cluster))
         self.admin.call(f"/api/v1{AGENTS}/configmaps/a", method="DELETE")
         claims = f"/api/v1{AGENTS}/persistentvolumeclaims"
         self.admin.call(claims, {"metadata": {"name": "mine"}, "spec": {
             "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Mi"}}}})
-        self.assertIn("PersistentVolumeClaim mine", self.expect(3, "agent", "uninstall", cluster))
+        self.assertIn("PersistentVolumeClaim mine", self.expect(3, "chaos", "agent", "uninstall", cluster))
         self.admin.call(claims + "/mine", method="DELETE")
         self.assertTrue(wait_until(lambda: not self.admin.call(claims)["items"], 60))
-        self.expect(0, "agent", "uninstall", cluster)
+        self.expect(0, "chaos", "agent", "uninstall", cluster)
         self.assertNotIn("kubeproof-agents", json.dumps(self.admin.call("/api/v1/namespaces")))
 
     def test_expects_no_agent_on_virtual_nodes(self) -> None:
@@ -95,21 +98,21 @@ class Install(ChaosCase):
             self.admin.call("/api/v1/nodes", {"metadata": {"name": name, "labels": {
                 "kubernetes.io/os": "linux", key: value}}})
         self.report(1)
-        said = self.expect(0, "agent", "install", cluster, "--build=false", "--image=kubeproof:1")
+        said = self.expect(0, "chaos", "agent", "install", cluster, "--build=false", "--image=kubeproof:1")
         for name, label in labels.items():
             self.assertIn(f"{name}: no agent: it is a virtual node ({label})", said)
         self.assertTrue(wait_until(lambda: self.admin.call(DAEMON_SET)["status"]["desiredNumberScheduled"] == 1, 60))
         self.assertEqual(len(self.admin.call(f"/api/v1{AGENTS}/pods")["items"]), 1)
 
     def test_fails_before_its_timeout_when_it_cannot_succeed(self) -> None:
-        install = ["agent", "install", self.start(), "--timeout=1h", "--image=registry.invalid/missing"]
+        install = ["chaos", "agent", "install", self.start(), "--timeout=1h", "--image=registry.invalid/missing"]
         self.assertRegex(self.expect(3, *install, "--load=false"), "containers are simulated.*\n.*no node can run")
         self.report(1)
         self.assertIn('"typo" not found', self.expect(3, *install, "--load=false", "--namespaces=typo"))
         self.assertIn("ImagePull", self.expect(3, *install, "--build=false"))
 
     def test_grants_nothing_until_the_agents_report_their_limit(self) -> None:
-        install = ["agent", "install", self.start(), "--build=false", "--image=kubeproof:1"]
+        install = ["chaos", "agent", "install", self.start(), "--build=false", "--image=kubeproof:1"]
         self.report(1)
         self.expect(3, *install, "--namespaces=default", "--grant=user:jane", "--timeout=1ms")
         self.assertIn("--namespaces=default", self.pod()["containers"][0]["command"])
@@ -118,7 +121,7 @@ class Install(ChaosCase):
         self.assertIn("give --namespaces again", self.expect(2, *install))
 
     def test_the_manifest_has_what_gke_openshift_and_selinux_require(self) -> None:
-        manifest = self.expect(0, "agent", "--manifest", "--image=a")
+        manifest = self.expect(0, "chaos", "agent", "--manifest", "--image=a")
         objects = {each["kind"]: each for each in yaml.safe_load_all(manifest)}
         pod = objects["DaemonSet"]["spec"]["template"]["spec"]
         scope = objects["ResourceQuota"]["spec"]["scopeSelector"]["matchExpressions"][0]
@@ -129,7 +132,7 @@ class Install(ChaosCase):
 
     def test_the_archive_has_everything_that_the_binary_needs(self) -> None:
         self.assertIn("kind load image-archive a.tar",
-                      self.expect(0, "agent", "install", "--image=a:1", "--archive=a.tar"))
+                      self.expect(0, "chaos", "agent", "install", "--image=a:1", "--archive=a.tar"))
         shutil.unpack_archive(self.folder + "/a.tar", self.folder)
         with open(self.folder + "/manifest.json", encoding="utf-8") as file:
             layer = json.load(file)[0]["Layers"][0]
@@ -157,7 +160,7 @@ class Install(ChaosCase):
                                (["--image=a", "--load=true", "--grant=user:jane"], "--grant needs --namespaces"),
                                (["--image=a", "--load=true", "--namespaces=a", "--grant=jane"], "expected user:NAME"),
                                (["--image=a", "--timeout=0"], "--timeout: ")):
-            self.assertIn(message, self.expect(2, "agent", "install", *flags))
+            self.assertIn(message, self.expect(2, "chaos", "agent", "install", *flags))
 
 
 if __name__ == "__main__":

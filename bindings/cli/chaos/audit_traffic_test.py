@@ -54,7 +54,8 @@ class AuditOfRealTraffic(chaos_test.ChaosCase):
         cls.image = f"registry.invalid/kubeproof:traffic-{os.getpid()}"
         cls.addClassCleanup(subprocess.run, [chaos_test.program, "image", "remove", cls.image], check=True)
         with tempfile.TemporaryDirectory(prefix="kp-audit-") as directory:
-            for words in ["agent", "install", "--image", cls.image, "--archive=a.tar"], ["image", "import", "a.tar"]:
+            for words in ["chaos", "agent", "install", "--image", cls.image, "--archive=a.tar"], ["image", "import",
+                                                                                                  "a.tar"]:
                 subprocess.run([chaos_test.program, *words], cwd=directory, check=True, stdout=subprocess.DEVNULL)
         cls.cluster = RealCluster(chaos_test.program, "--nodes=2")
         cls.addClassCleanup(cls.cluster.end)
@@ -83,12 +84,12 @@ class AuditOfRealTraffic(chaos_test.ChaosCase):
 
     def test_a_sound_workload_passes_with_its_limits(self):
         self.deploy("sound", {**SERVER, "lifecycle": {"preStop": {"sleep": {"seconds": 5}}}}, 2)
-        said = self.audit(0, "--checks=pod-loss")
+        said = self.audit(0, "--only=pod-loss")
         self.assertRegex(said, r"\n  ok +pod-loss +0 of \d+ +none ")
         self.assertRegex(said, "not checked: slow-dependency, .*rollout\n.*only GET / was tested; data was not checked")
         self.assertRegex(said.splitlines()[-1], r"^PASS: 1 check passed; \d+ requests succeeded .*, and 0 failed$")
         self.assertIn("handshakes show only that the Service had an endpoint",
-                      self.audit(0, "--checks=pod-loss", "--tcp"))
+                      self.audit(0, "--only=pod-loss", "--tcp"))
 
     def test_an_experiment_is_judged_by_the_objective_of_its_traffic(self):
         self.deploy("objective", {**SERVER, "lifecycle": {"preStop": {"sleep": {"seconds": 5}}}}, 2)
@@ -111,7 +112,7 @@ class AuditOfRealTraffic(chaos_test.ChaosCase):
 
     def test_a_command_that_calls_nothing_gives_no_verdict(self):
         self.deploy("idle", SERVER, 1)
-        said = self.audit(4, "--checks=pod-loss", "--command-image=busybox", "--", "true")
+        said = self.audit(4, "--only=pod-loss", "--command-image=busybox", "--", "true")
         self.assertRegex(said, "(?m)^(  doubt |NO VERDICT:) .*also succeeds without a network")
         self.assertNotIn("delete-pods", Path(self.folder, "out/results.json").read_text())
 
@@ -129,23 +130,23 @@ class AuditOfRealTraffic(chaos_test.ChaosCase):
     def test_a_service_for_callers_on_the_same_node_gives_no_verdict(self):
         self.deploy("local", {**SERVER, "lifecycle": {"preStop": {"sleep": {"seconds": 5}}}}, 2,
                     internalTrafficPolicy="Local")
-        self.assertRegex(self.audit(4, "--checks=pod-loss"), "(?m)^(  doubt |NO VERDICT:) .*internalTrafficPolicy")
+        self.assertRegex(self.audit(4, "--only=pod-loss"), "(?m)^(  doubt |NO VERDICT:) .*internalTrafficPolicy")
 
     def test_redirects_give_no_verdict(self):
         self.deploy("login", SERVER, 1)
-        said = self.audit(4, "--checks=pod-loss", "--path=/redirect?loc=/login")
+        said = self.audit(4, "--only=pod-loss", "--path=/redirect?loc=/login")
         self.assertRegex(said, "(?m)^(  doubt |NO VERDICT:) .* responses are redirects")
         self.assertNotIn("delete-pods", Path(self.folder, "out/results.json").read_text())
 
     def test_connections_that_are_closed_at_once_give_no_verdict(self):
         self.deploy("closing", {"image": "busybox", "command": ["nc", "-ll", "-p", "80", "-e", "true"]}, 1)
-        said = self.audit(4, "--checks=pod-loss", "--tcp")
+        said = self.audit(4, "--only=pod-loss", "--tcp")
         self.assertIn("handshakes failed without any fault (the connection was closed at once)", said)
 
     def test_a_drain_fails_a_single_replica(self):
         slow = {"tcpSocket": {"port": 80}, "periodSeconds": 1, "initialDelaySeconds": 3}
         self.deploy("single", {**SERVER, "readinessProbe": slow}, 1)
-        self.assertRegex(self.audit(1, "--checks=drain", "--duration=5s"), "FAIL +drain: deployment/web: outage of ")
+        self.assertRegex(self.audit(1, "--only=drain", "--duration=5s"), "FAIL +drain: deployment/web: outage of ")
 
 
 if __name__ == "__main__":

@@ -60,7 +60,6 @@ void DefineChaosFlags(const std::string& action, Flags& parser, ChaosFlags& flag
   parser.Text("context", &flags.trial.ground.context);
   parser.Boolean("allow-disruptive", &flags.allow_disruptive);
   parser.Boolean("allow-data-loss", &flags.allow_data_loss);
-  parser.Boolean("json", &flags.json);
   parser.Text("conform", &flags.conform);
   parser.Integer("seed", &raw.seed);
   parser.Integer("seeds", &flags.trial.seeds);
@@ -95,10 +94,10 @@ Status CheckFlagsOfRun(const Flags& parser, const ChaosFlags& flags) {
     (void)parser.CheckExceptions({.name = "with the value 0", .ignores = {"seed"}});
   }
   if (flags.trial.ground.foreign()) {
-    return parser.CheckExceptions({.name = "on your own cluster", .ignores = {"json"}, .refuses = {"backend"}});
+    return parser.CheckExceptions({.name = "on your own cluster", .refuses = {"backend"}});
   }
   Flags::Exceptions mode{.name = "on the bundled cluster",
-                         .ignores = {"json", "allow-disruptive", "allow-data-loss", "run-id"}};
+                         .ignores = {"allow-disruptive", "allow-data-loss", "run-id"}};
   if (!flags.conform.empty()) {
     mode.name = "with --conform";
     mode.ignores.emplace_back("namespace");
@@ -124,12 +123,10 @@ Status CheckFlagsOf(const std::string& action, const Flags& parser, const ChaosF
   } else if (action == "stop") {
     if (!is_foreign) mode.uses.clear();
     mode.refuses = {"run-id"};
-  } else if (action == "compare") {
-    mode.uses = {"out"};
   } else if (action == "convert") {
     mode.uses = {"pods", "nodes"};
   } else if (action == "coverage") {
-    mode.uses = {"o", "json"};
+    mode.uses = {"o"};
     if (!flags.experiments.empty()) mode.uses.insert(mode.uses.end(), {"pods", "nodes"});
   }
   return parser.CheckMode(mode);
@@ -149,7 +146,7 @@ Result<ChaosFlags> ParseChaosFlags(int argc, char** argv) {
   if (Status parsed = parser.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok()) return parsed;
   if (Status given = CheckValuesAreGiven(rest); !given.ok()) return given;
   if (parser.Given("only") && flags.only.empty()) return WrongUsage("--only must not be empty");
-  flags.json |= raw.format == "json";
+  flags.json = raw.format == "json";
   if (raw.seed < 0 || flags.trial.seeds < 1) return WrongUsage("--seed and --seeds must be at least 1");
   if (flags.new_seed && raw.seed != 0) return WrongUsage("--seed and --new-seed cannot be used together");
   flags.trial.seed = static_cast<uint64_t>(raw.seed);

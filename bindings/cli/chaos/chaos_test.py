@@ -86,7 +86,7 @@ class ChaosCase(unittest.TestCase):
         return path
 
     def passes(self, name: str, *flags: str) -> None:
-        code, said = self.chaos("run", name, *flags, f"--output={self.folder}/{name}")
+        code, said = self.chaos("run", name, *flags, f"--out={self.folder}/{name}")
         self.assertEqual(code, 0, said)
         self.assertIn("\nPASS: ", said)
 
@@ -100,7 +100,7 @@ class Chaos(ChaosCase):
         self.passes("pod-loss", "--namespace=shop")
 
     def test_reports_all_seeds_that_pass(self) -> None:
-        code, said = self.chaos("run", "pod-loss", "--seeds=2", "--output=out")
+        code, said = self.chaos("run", "pod-loss", "--seeds=2", "--out=out")
         self.assertEqual(code, 0, said)
         with open(self.folder + "/out/results.json", encoding="utf-8") as file:
             results = json.load(file)["results"]
@@ -108,7 +108,7 @@ class Chaos(ChaosCase):
 
     def test_a_seed_gives_the_same_run_alone_and_after_others(self) -> None:
         def runs(name: str, first: int, count: int) -> list[str]:
-            code, said = self.chaos("run", name, "--output=out", f"--seed={first}", f"--seeds={count}")
+            code, said = self.chaos("run", name, "--out=out", f"--seed={first}", f"--seeds={count}")
             self.assertEqual(code, 0, said)
             with open(self.folder + "/out/results.json", encoding="utf-8") as file:
                 return [json.dumps([each["steps"], each["timeline"]]) for each in json.load(file)["results"]]
@@ -150,7 +150,7 @@ class Chaos(ChaosCase):
             text = file.read()
         with open(path, "w", encoding="utf-8") as file:
             file.write(text.replace(">= 1", "== 3") + "  - {fault: kill, target: follower, at: 1s}\n")
-        code, said = self.chaos("run", path, "--seeds=3", "--output=out")
+        code, said = self.chaos("run", path, "--seeds=3", "--out=out")
         self.assertEqual(code, 1, said)
         self.assertIn("it fails with delete-pods 2 alone", said)
         again = re.search("replay: kubeproof chaos (.*)", said)
@@ -204,7 +204,7 @@ class Chaos(ChaosCase):
         small = {"cluster": {"members": 1, "nodes": 0}, "faults": faults}
         path = self.write("ends", steadyState=steady, **small, abortIf=[
             {"name": "too many customers", "prometheus": prometheus, "expect": "self[0].value > 20"}])
-        code, said = self.chaos("run", path, "--backend=process", "--output=out")
+        code, said = self.chaos("run", path, "--backend=process", "--out=out")
         self.assertEqual(code, 4, said)
         self.assertIn("\nNO VERDICT: aborted: too many customers", said)
         with open(self.folder + "/out/results.json", encoding="utf-8") as results:
@@ -237,7 +237,7 @@ class Chaos(ChaosCase):
                                        {"name": "fast", "http": {"url": f"http://a:b%40@{address}/health/2"}}])
         self.assertIn("environment variable SHOP_TOKEN", self.chaos("run", path, "--backend=process")[1])
         with unittest.mock.patch.dict(os.environ, SHOP_TOKEN="Bearer hunter22"):
-            code, said = self.chaos("run", path, "--backend=process", "--output=out")
+            code, said = self.chaos("run", path, "--backend=process", "--out=out")
         self.assertEqual(code, 0, said)
         self.assertIn("slow: a failure of less than 2s can be missed", said)
         slow, fast = ("/health", "Bearer hunter22", "blue"), ("/health/2", "Basic YTpiQA==", None)
@@ -315,20 +315,19 @@ class Chaos(ChaosCase):
         self.assertTrue(os.path.exists(self.folder + "/out/junit.xml"))
 
     def test_shows_what_is_covered_and_what_has_changed(self) -> None:
-        code, said = self.chaos("coverage", "--json", "pod-loss")
+        code, said = self.chaos("coverage", "-o", "json", "pod-loss")
         self.assertEqual(code, 0, said)
         cells = {(cell["fault"], cell["component"]): cell["experiments"] for cell in json.loads(said)["cells"]}
         self.assertEqual(cells["delete-pods", "pods"], ["pod-loss"])
         self.assertEqual(cells["throttle", "scheduler"], [])
         self.assertRegex(self.chaos("coverage")[1], r"\nkill +\d+ ")
         for folder in "before", "now":
-            self.assertEqual(self.chaos("run", "pod-loss", "--output=" + folder)[0], 0)
-        code, said = self.chaos("compare", "before", "now")
-        self.assertEqual(code, 0, said)
+            self.assertEqual(self.chaos("run", "pod-loss", "--out=" + folder)[0], 0)
+        said = subprocess.check_output([program, "report", "compare", "before", "now"], cwd=self.folder, text=True)
         self.assertRegex(said, r"chaos/pod-loss: pass, before: pass\n(?s:.*) +recovery +[\d.]+ s +before: +[\d.]+ s\n")
 
     def test_checks_behaviours_meanwhile(self) -> None:
-        code, said = self.chaos("run", "api-conflicts", "--conform=namespaces", "--output=out")
+        code, said = self.chaos("run", "api-conflicts", "--conform=namespaces", "--out=out")
         self.assertIn(code, (0, 1), said)
         with open(self.folder + "/out/results.json", encoding="utf-8") as results:
             held = [result["id"] for result in json.load(results)["results"] if result["outcome"] == "pass"]
@@ -346,7 +345,7 @@ class Chaos(ChaosCase):
     def test_checks_behaviours_meanwhile_on_processes(self) -> None:
         path = self.write("killed", steadyState=[{"name": "the API answers", "path": "/version"}],
                           faults=[{"fault": "kill", "target": "apiserver", "for": "100ms"}])
-        code, said = self.chaos("run", path, "--conform=manifests", "--backend=process", "--output=out")
+        code, said = self.chaos("run", path, "--conform=manifests", "--backend=process", "--out=out")
         self.assertEqual(code, 0, said)
         with open(self.folder + "/out/results.json", encoding="utf-8") as results:
             held = [result for result in json.load(results)["results"] if result["outcome"] == "pass"]

@@ -1,4 +1,4 @@
-// kubeproof agent: carries out faults on a node, as experiments order it through the API server.
+// kubeproof chaos agent: carries out faults on a node, as experiments order it through the API server.
 #include <unistd.h>
 
 #include <cstdio>
@@ -20,12 +20,12 @@
 namespace kp::cli {
 namespace {
 
-constexpr char kName[] = "agent";
+constexpr char kName[] = "chaos agent";
 constexpr char kJournal[] = "/run/kubeproof-agent";
 constexpr char kAccountFolder[] = "/var/run/secrets/kubernetes.io/serviceaccount";
 
 struct AgentFlags {
-  ProcessFlags process{.name = kName};
+  ProcessFlags process{.name = "agent"};
   std::string kubeconfig;
   std::string context;
   std::string journal = kJournal;
@@ -166,8 +166,9 @@ int RunAgent(int argc, char** argv) {
   // Its packets, and no others, pass while those of the node are lost.
   constexpr gid_t kGroup = chaos::kSparedGroup;
   if (setresgid(kGroup, kGroup, kGroup) != 0)
-    std::fprintf(stderr,
-                 "kubeproof agent: warning: cannot change the group ID, so a partition of this node will end early\n");
+    std::fprintf(
+        stderr,
+        "kubeproof chaos agent: warning: cannot change the group ID, so a partition of this node will end early\n");
   return RunComponent(kName, agent.process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
     auto client = Connect(env, agent);
     if (!client.ok()) return client.status();

@@ -14,7 +14,6 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/judging_flags.h"
-#include "bindings/cli/report/compare_runs.h"
 #include "bindings/cli/subcommand.h"
 #include "chaos/experiments/host/experiment_file.h"
 #include "chaos/experiments/host/local_runs.h"
@@ -304,8 +303,8 @@ int RunChaos(int argc, char** argv) {
     std::printf("%s\n", api::ToPrettyJson(chaos::ExperimentSchema()).c_str());
     return kNothingToJudge;
   }
-  static constexpr std::string_view kActions[] = {"run",     "plan",    "list",     "clean",   "stop",
-                                                  "history", "compare", "coverage", "convert", "schedule"};
+  static constexpr std::string_view kActions[] = {"run",     "plan",     "list",    "clean",   "stop",
+                                                  "history", "coverage", "convert", "schedule"};
   if (std::ranges::find(kActions, action) == std::end(kActions)) {
     return Complain("chaos", UnknownCommand("chaos", action), kUsage);
   }
@@ -321,12 +320,6 @@ int RunChaos(int argc, char** argv) {
   if (action == "stop") return StopRuns(flags->trial.ground, names);
   if (action == "history") return ShowHistory(flags->trial.ground);
   if (action == "coverage") return ShowCoverage(*flags);
-  if (action == "compare") {
-    if (names.empty() || names.size() > 2)
-      return Complain("chaos", "expected the directories of one or two runs", kUsage);
-    return CompareRuns(names[0], names.size() == 2 ? names[1] : "runs/latest", flags->trial.arguments,
-                       flags->trial.output);
-  }
   if (names.empty())
     return Complain("chaos", "expected an experiment file, or a name from `kubeproof chaos library`", kUsage);
   if (action == "convert" || action == "schedule") {

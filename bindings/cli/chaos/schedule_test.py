@@ -118,7 +118,8 @@ class Schedules(ChaosCase):
 
     def test_runs_in_a_pod(self) -> None:
         self.addCleanup(subprocess.run, [chaos_test.program, "image", "remove", IMAGE], check=True)
-        for words in ["agent", "install", "--image", IMAGE, "--archive=image.tar"], ["image", "import", "image.tar"]:
+        for words in ["chaos", "agent", "install", "--image", IMAGE, "--archive=image.tar"], ["image", "import",
+                                                                                              "image.tar"]:
             subprocess.run([chaos_test.program, *words], cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
         try:
             self.start(cluster := ClusterWithImportedImages(chaos_test.program))

@@ -44,12 +44,6 @@ Result<audit::Target> ReadTarget(const Result<audit::Target>& named, const Groun
 
 std::string ReadUserVariable(const std::string& name) { return Variable(name.c_str()); }
 
-std::vector<std::string> WordsOf(int argc, char** argv) {
-  std::vector<std::string> words = {"chaos"};
-  words.insert(words.end(), argv, argv + argc);
-  return words;
-}
-
 int RunPlannedAudit(fixtures::Cluster& cluster, const AuditCommand& flags, audit::AuditPlan plan,
                     const std::vector<std::string>& arguments) {
   reports::RunRecord record = BeginRun(arguments);
@@ -157,7 +151,6 @@ int AuditWorkload(int argc, char** argv) {
   if (!flags.ok()) return Refuse(flags.status());
   if (const Status read = flags->accepted.empty() ? Status::Ok() : LoadAcceptedFindings(flags->accepted); !read.ok())
     return Refuse(read);
-  if (flags->files) return AuditFiles(*flags, WordsOf(argc, argv));
   const auto reached = ReachCluster(flags->ground);
   if (!reached.ok()) return Complain("chaos", reached.status().message(), kEnvironment);
   fixtures::Cluster& cluster = *reached->cluster;
@@ -169,13 +162,20 @@ int AuditWorkload(int argc, char** argv) {
   if (missing.empty() && !flags->plan) {
     const Status known =
         chaos::HeadersFromVariables(flags->options.traffic.header_variables, ReadUserVariable).status();
-    return known.ok() ? RunPlannedAudit(cluster, *flags, *plan, WordsOf(argc, argv)) : Refuse(known);
+    return known.ok() ? RunPlannedAudit(cluster, *flags, *plan, CommandWords("chaos audit", argc, argv))
+                      : Refuse(known);
   }
   const std::string shown =
       flags->format == "json" ? api::ToPrettyJson(audit::PlanValue(*plan)) + "\n" : audit::PlanText(*plan);
   std::fputs(shown.c_str(), stdout);
   std::fflush(stdout);
   return flags->plan ? kNothingToJudge : Complain("chaos", missing, kUsage);
+}
+
+int RunAudit(int argc, char** argv) {
+  const auto flags = ParseFileAuditCommand(argc, argv);
+  const Status read = flags.ok() && !flags->accepted.empty() ? LoadAcceptedFindings(flags->accepted) : flags.status();
+  return read.ok() ? AuditFiles(*flags, {argv, argv + argc}) : Complain("audit", read.message(), kUsage);
 }
 
 Result<chaos::Experiment> PointedAt(const std::string& target, const Ground& ground,

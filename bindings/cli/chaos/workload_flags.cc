@@ -1,7 +1,6 @@
 #include "bindings/cli/chaos/workload_flags.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <set>
 
 #include "chaos/audit/workloads/plan.h"
@@ -16,17 +15,20 @@ namespace {
 
 Status BadFlag(const std::string& why) { return {Code::kInvalidArgument, why}; }
 
-// Returns the words that are neither flags nor their values.
-Result<std::vector<std::string>> ParseAroundWorkloads(int argc, char** argv, Flags& parser, Ground& ground) {
+void AddClusterFlags(Flags& parser, Ground& ground) {
   parser.Text("kubeconfig", &ground.kubeconfig);
   parser.Text("context", &ground.context);
   parser.Text("namespace", &ground.ns);
+}
+
+// Returns the words that are neither flags nor their values.
+Result<std::vector<std::string>> ParseAroundOperands(int argc, char** argv, Flags& parser) {
   std::vector<char*> rest = {argv[0]};
-  std::vector<std::string> workloads;
+  std::vector<std::string> operands;
   for (int i = 1; i < argc; ++i) {
     const std::string word = argv[i];
     if (!word.starts_with('-') || word == "-") {
-      workloads.push_back(word);
+      operands.push_back(word);
       continue;
     }
     rest.push_back(argv[i]);
@@ -35,7 +37,7 @@ Result<std::vector<std::string>> ParseAroundWorkloads(int argc, char** argv, Fla
     if (Trim(rest.back()).empty() || word.find('=') + 1 == word.size()) return BadFlag(word + " must not be empty");
   }
   if (Status parsed = parser.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok()) return parsed;
-  return workloads;
+  return operands;
 }
 
 Result<audit::Target> OnlyWorkload(const Result<std::vector<std::string>>& words, const Ground& ground,
@@ -293,31 +295,18 @@ Status CheckAuditMode(const Flags& parser, const AuditCommand& command) {
                                              "tolerate", "success-rate", "p99", "optional-dependencies", "budget"}});
 }
 
-// With a cluster, a word such as deployment/web is a workload even if a directory has that name.
-bool NamesFiles(const std::vector<std::string>& words, const Ground& ground) {
-  if (words.empty()) return false;
-  std::error_code error;
-  const std::string& first = words.front();
-  const bool is_workload = audit::Target::ParseWithPods(first, "default").ok();
-  const bool exists = first == "-" || std::filesystem::exists(first, error);
-  return ground.foreign() ? exists && !is_workload : exists || !is_workload;
-}
-
-Result<AuditCommand> WithFiles(AuditCommand command, FileAudit files, const std::vector<std::string>& paths,
-                               const Flags& parser) {
-  if (command.ground.foreign())
-    return BadFlag("files are audited in a cluster of their own; leave out --kubeconfig and --context");
-  if (!command.options.traffic.command.empty()) return BadFlag("a command after `--` needs a workload in your cluster");
-  files.paths = paths;
-  if (Status valid = files.Check(parser, command.options.checks); !valid.ok()) return valid;
-  command.files = std::move(files);
-  return command;
+void AddAuditFlags(Flags& parser, AuditCommand& command) {
+  parser.Choice("o", {"text", "json"}, &command.format);
+  parser.Text("out", &command.output);
+  parser.Text("accept", &command.accepted);
+  parser.Boolean("dry-run", &command.plan);
 }
 
 }  // namespace
 
 Result<audit::Target> ParseWorkloadCommand(int argc, char** argv, Flags& parser, Ground& ground) {
-  return OnlyWorkload(ParseAroundWorkloads(argc, argv, parser, ground), ground, audit::Target::Parse);
+  AddClusterFlags(parser, ground);
+  return OnlyWorkload(ParseAroundOperands(argc, argv, parser), ground, audit::Target::Parse);
 }
 
 Result<AuditCommand> ParseAuditCommand(int argc, char** argv) {
@@ -329,19 +318,13 @@ Result<AuditCommand> ParseAuditCommand(int argc, char** argv) {
   Flags parser("chaos audit");
   TrafficFlags traffic(parser, options.traffic);
   OptionFlags own(parser, options);
-  parser.Choice("o", {"text", "json"}, &command.format);
-  parser.Text("out", &command.output);
-  parser.Text("accept", &command.accepted);
+  AddAuditFlags(parser, command);
   parser.Boolean("allow-disruptive", &command.allow_disruptive);
   parser.Boolean("allow-data-loss", &command.allow_data_loss);
-  parser.Boolean("dry-run", &command.plan);
-  FileAudit files;
-  files.AddTo(parser);
-  const auto words = ParseAroundWorkloads(static_cast<int>(dashes - argv), argv, parser, command.ground);
-  if (words.ok() && NamesFiles(*words, command.ground)) return WithFiles(command, files, *words, parser);
-  const Status apart =
-      parser.CheckExceptions({.name = "without a chart or manifests", .refuses = FileAudit::FlagNames()});
-  if (words.ok() && !apart.ok()) return apart;
+  AddClusterFlags(parser, command.ground);
+  const auto words = ParseAroundOperands(static_cast<int>(dashes - argv), argv, parser);
+  if (words.ok() && !command.ground.foreign())
+    return BadFlag("name the cluster with --kubeconfig or --context; for a chart or manifests, use `kubeproof audit`");
   // A script whose variable for the workload is not set must not get the exit code 0.
   if (words.ok() && words->empty() && !command.allow_disruptive && options.traffic.command.empty()) {
     const Status valid = parser.CheckMode(
@@ -357,10 +340,22 @@ Result<AuditCommand> ParseAuditCommand(int argc, char** argv) {
     options.allows_data_loss = command.allow_data_loss;
     if (Status valid = CheckAuditMode(parser, command); !valid.ok()) return valid;
   }
-  if (!command.ground.foreign()) {
-    return BadFlag(std::string(command.target ? "" : "name a chart or manifests, or ") +
-                   "name the cluster with --kubeconfig or --context");
-  }
+  return command;
+}
+
+Result<AuditCommand> ParseFileAuditCommand(int argc, char** argv) {
+  AuditCommand command;
+  FileAudit& files = command.files.emplace();
+  Flags parser("audit");
+  AddAuditFlags(parser, command);
+  parser.Text("namespace", &command.ground.ns);
+  parser.List("only", &command.options.checks);
+  files.AddTo(parser);
+  const auto paths = ParseAroundOperands(argc, argv, parser);
+  if (!paths.ok()) return paths.status();
+  if (paths->empty()) return BadFlag("name a chart or manifests");
+  files.paths = *paths;
+  if (Status valid = files.Check(parser, command.options.checks); !valid.ok()) return valid;
   return command;
 }
 

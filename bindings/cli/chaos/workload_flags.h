@@ -1,4 +1,4 @@
-// The command lines of `chaos audit` and `chaos init`.
+// The command lines of `audit`, `chaos audit` and `chaos init`.
 #pragma once
 
 #include <optional>
@@ -25,6 +25,7 @@ struct AuditCommand {
 };
 
 Result<AuditCommand> ParseAuditCommand(int argc, char** argv);
+Result<AuditCommand> ParseFileAuditCommand(int argc, char** argv);
 
 // Parses the flags, and the one workload that may stand anywhere among them.
 Result<chaos::audit::Target> ParseWorkloadCommand(int argc, char** argv, Flags& parser, Ground& ground);

@@ -96,13 +96,13 @@ class Workloads(ChaosCase):
         before = self.admin.call(CORE + "pods")["items"]
 
         self.assertRegex(self.expect(2, *audit), r"(?s)pod-loss +deletes one pod.*add --allow-disruptive")
-        self.assertIn("--allow-disruptive has no effect", self.expect(0, *audit, "--plan", "--allow-disruptive"))
-        plan = json.loads(self.expect(0, *audit, "--plan", "-o", "json"))
+        self.assertIn("--allow-disruptive has no effect", self.expect(0, *audit, "--dry-run", "--allow-disruptive"))
+        plan = json.loads(self.expect(0, *audit, "--dry-run", "-o", "json"))
         self.assertEqual([check["name"] for check in plan["checks"] if "experiment" in check],
                          ["pod-loss", "eviction", "rollout"])
         self.assertEqual([risk["id"] for risk in plan["risks"]], ["one-replica", "no-readiness-probe", "no-prestop"])
-        self.assertRegex(self.expect(0, *audit, "--plan", "--checks=drain"), r"evicts .*shop/cart-")
-        for flag, message in (("--checks=dns-outage", "agent"), ("--port=81", "has no TCP port 81"),
+        self.assertRegex(self.expect(0, *audit, "--dry-run", "--only=drain"), r"evicts .*shop/cart-")
+        for flag, message in (("--only=dns-outage", "agent"), ("--port=81", "has no TCP port 81"),
                               ("--dependency=none", "there is no Service none"),
                               ("--dependency=data/db", "there is no Service data/db"),
                               ("--pod-labels=part=cart", "would send requests to the traffic pod"),
@@ -124,7 +124,7 @@ class Workloads(ChaosCase):
         ingress = self.admin.call(ingresses, {"metadata": {"name": "shop"}, "spec": {
             "ingressClassName": "none", "tls": [{"hosts": ["*.shop.invalid"]}],
             "rules": [{"host": "www.shop.invalid", "http": {"paths": paths}}]}})
-        audit = ["audit", "deploy/front", "--image=a", "--plan", "--ingress=shop"]
+        audit = ["audit", "deploy/front", "--image=a", "--dry-run", "--ingress=shop"]
         self.assertIn("has no address", self.expect(2, *audit))
         ingress["status"] = {"loadBalancer": {"ingress": [{"ip": "127.0.0.9"}]}}
         self.admin.call(ingresses + "/shop/status", ingress, method="PUT")
@@ -292,7 +292,7 @@ class Workloads(ChaosCase):
         self.assertIn("deployment/worker", Path(self.folder, "out/report.html").read_text())
         self.assertIn("the namespace empty has none", self.expect(2, "audit", "-n", "empty"))
         self.assertIn("the command give-job",
-                      self.expect(0, "audit", "deploy/worker", "--image=a", "--plan", "--", "give-job"))
+                      self.expect(0, "audit", "deploy/worker", "--image=a", "--dry-run", "--", "give-job"))
 
     def test_a_pod_without_a_controller_fails_and_is_left_alone(self) -> None:
         pod = self.admin.call(CORE + "pods", {"metadata": {"name": "bare", "labels": {"part": "bare"}},
@@ -310,7 +310,7 @@ class Workloads(ChaosCase):
         self.deploy("mailer", replicas=1)
         self.admin.call("/api/v1/namespaces/default/services",
                         {"metadata": {"name": "metrics"}, "spec": {"ports": [{"port": 9090}]}})
-        audit = ["audit", "deploy/mailer", "--image=a", "--plan", "--query=sum(jobs) < 5"]
+        audit = ["audit", "deploy/mailer", "--image=a", "--dry-run", "--query=sum(jobs) < 5"]
         self.assertIn("no Service metrics in the namespace shop", self.expect(2, *audit, "--prometheus=metrics"))
         plan = json.loads(self.expect(0, *audit, "--prometheus=default/metrics", "--protocol=http", "-o", "json"))
         self.assertEqual(plan["url"], "http://metrics.default.svc:9090/api/v1/query?query=sum%28jobs%29%20%3C%205")
@@ -319,7 +319,7 @@ class Workloads(ChaosCase):
         for words, message in ((["--allow-disruptive"], "expected one workload"),
                                (["job/a"], "expected deployment/NAME"), (["pod/a"], "there is no pod/a"),
                                (["deploy/none"], "there is no deployment/none in the namespace shop"),
-                               (["deploy/a", "--checks=flood"], "--only: "), (["deploy/a", "--rate=0"], "--rate: "),
+                               (["deploy/a", "--only=flood"], "--only: "), (["deploy/a", "--rate=0"], "--rate: "),
                                (["deploy/a", "-n", ""], "-n must not be empty"), (["deploy/a", "--path=a"], "--path: "),
                                (["deploy/a", "--latency=10s", "--duration=2s"], "--latency must be shorter than"),
                                (["deploy/a", "--header=Cookie=a"], "would appear in reports"),
@@ -340,7 +340,8 @@ class Audit(ChaosCase):
     def test_measures_an_outage_and_leaves_nothing_even_if_it_is_killed(self) -> None:
         image = f"registry.invalid/kubeproof:test-{os.getpid()}"
         self.addCleanup(subprocess.run, [chaos_test.program, "image", "remove", image], check=True)
-        for words in ["agent", "install", "--image", image, "--archive=image.tar"], ["image", "import", "image.tar"]:
+        for words in ["chaos", "agent", "install", "--image", image, "--archive=image.tar"], ["image", "import",
+                                                                                              "image.tar"]:
             subprocess.run([chaos_test.program, *words], cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
         try:
             cluster = ClusterWithImportedImages(chaos_test.program)
@@ -361,7 +362,7 @@ class Audit(ChaosCase):
             "template": {"metadata": {"labels": labels}, "spec": {"containers": [container]}}}})
         self.assertTrue(wait_until(lambda: admin.call(APPS + "deployments/web")["status"].get("availableReplicas"), 60))
         audit = ["audit", "deploy/web", "-n", "shop", "--kubeconfig", cluster.kubeconfig, "--image", image,
-                 "--checks=pod-loss", "--allow-disruptive", "--output=out"]
+                 "--only=pod-loss", "--allow-disruptive", "--out=out"]
 
         def left() -> Any:
             return (admin.call(CORE + "pods?labelSelector=!app")["items"]

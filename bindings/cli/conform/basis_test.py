@@ -33,7 +33,7 @@ class Basis(unittest.TestCase):
         return run.stderr if code == 2 else run.stdout
 
     def bases(self, *arguments):
-        rows = json.loads(self.kubeproof(0, "behaviours", "-o", "json", *arguments))["behaviours"]
+        rows = json.loads(self.kubeproof(0, "conform", "list", "-o", "json", *arguments))["behaviours"]
         return {row["id"]: row["basis"] for row in rows}
 
     def test_both_commands_select_by_basis(self):
@@ -51,12 +51,12 @@ class Basis(unittest.TestCase):
             self.assertEqual([line.split()[1] for line in listed.splitlines()], list(selected))
 
     def test_a_wrong_selection_is_refused(self):
-        for command in "conform", "behaviours":
+        for command in ["conform"], ["conform", "list"]:
             self.assertIn("unknown basis 'docs'; expected one of documentation, ",
-                          self.kubeproof(2, command, "--basis", "docs"))
+                          self.kubeproof(2, *command, "--basis", "docs"))
         self.assertIn("no behaviour is selected",
                       self.kubeproof(2, "conform", "--basis", "documentation", "--id", IMPLEMENTED))
-        self.assertIn("cannot be used with", self.kubeproof(2, "behaviours", "--basis", "roadmap", "--official"))
+        self.assertIn("cannot be used with", self.kubeproof(2, "conform", "list", "--basis", "roadmap", "--official"))
 
     def test_every_report_of_a_failure_has_its_basis(self):
         output = self.kubeproof(1, "--mutant", "controllers-never-adopt", "conform", "--backend", "sim",

@@ -1,4 +1,4 @@
-// kubeproof behaviours: the catalogue with its tests, its last results, and what is still unproven.
+// kubeproof conform list: the catalogue with its tests, its last results, and what is still unproven.
 #include <algorithm>
 #include <cstdio>
 #include <map>
@@ -175,7 +175,7 @@ void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
 
 int PrintRequests(const conformance::Selection& selection) {
   const Result<std::vector<const Entry*>> entries = conformance::Select(conformance::BuiltinCatalogue(), selection);
-  if (!entries.ok()) return Complain("behaviours", entries.error().message(), kUsage);
+  if (!entries.ok()) return Complain("conform list", entries.error().message(), kUsage);
   for (const auto& [id, demands] :
        Rehearse(*entries, {.slow = true, .disruptive = true, .limit = 1h, .keeps_writes = true}))
     std::printf("{\"id\":\"%s\",\"requests\":[%s]}\n", id.c_str(), Join(demands.writes, ",").c_str());
@@ -185,14 +185,16 @@ int PrintRequests(const conformance::Selection& selection) {
 }  // namespace
 
 int RunBehaviours(int argc, char** argv) {
-  const auto complain = [](ExitCode code, const std::string& message) { return Complain("behaviours", message, code); };
+  const auto complain = [](ExitCode code, const std::string& message) {
+    return Complain("conform list", message, code);
+  };
   std::string output;
   std::string results;
   bool official = false;
   bool uncited = false;
   bool requests = false;
   conformance::Selection selection;
-  Flags flags("behaviours");
+  Flags flags("conform list");
   flags.List("basis", &selection.bases);
   flags.Text("o", &output);
   flags.Boolean("official", &official);

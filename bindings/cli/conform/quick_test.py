@@ -17,7 +17,7 @@ from harness.terminal import verdict_of  # noqa: E402
 from test_front import Front, creates, refusal  # noqa: E402
 
 PROGRAM = ""
-ONE = "--focus=validation/leases/fields"
+ONE = "--only=validation/leases/fields"
 
 
 def conform(*flags, directory=None):

@@ -396,7 +396,7 @@ class Stranger(Conform):
             return refusal("Unauthorized", 401) if creates("configmaps", method, path) else None
 
         kubeconfig = self.file("config", self.stand_before(judge))
-        code, out, error = self.conform("--kubeconfig", kubeconfig, "--focus", "api/object/")
+        code, out, error = self.conform("--kubeconfig", kubeconfig, "--only", "api/object/")
         self.assertEqual(4, code, out + error)
         self.assertRegex(out, r"\d+ of \d+ tests are inconclusive, and a run passes with at most 5 %\n")
         self.assertRegex(out, r"remote: +\d+ pass")
@@ -410,7 +410,7 @@ class Stranger(Conform):
                 created.append(path)
 
         kubeconfig = self.file("config", self.stand_before(judge))
-        code, out, error = self.conform("--kubeconfig", kubeconfig, "--focus", "api/object/", "--jobs=2")
+        code, out, error = self.conform("--kubeconfig", kubeconfig, "--only", "api/object/", "--jobs=2")
         self.assertEqual(0, code, out + error)
         self.assertLess(len(created), int(re.search(r"(\d+) pass", out).group(1)))
         self.assertRegex(out, r"median reaction times: a write .*\npeak load: \d+ terminating namespaces")

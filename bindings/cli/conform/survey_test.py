@@ -344,7 +344,7 @@ class Findings(Survey):
                 return None
             return re.sub(rb'"imagePullPolicy":"\w+"', b'"imagePullPolicy":"Always"', body)
         with self.pulled_images() as pulled:
-            self.check(self.cluster.kubeconfig, "--focus=pods/image/")
+            self.check(self.cluster.kubeconfig, "--only=pods/image/")
             self.check(self.behind(forcing_pulls), "--id", WITH_POD)
         self.assertEqual(pulled, set())
         with self.pulled_images() as pulled:
@@ -415,17 +415,17 @@ class Role(Survey):
 
     def test_parameters_of_a_new_custom_kind_need_access_to_all_resources(self):
         """Only a stock API server checks this."""
-        results, _ = self.assertSameVerdicts("parameters", "--focus=api/policy/*parameter")
+        results, _ = self.assertSameVerdicts("parameters", "--only=api/policy/*parameter")
         self.assertEqual({"pass"}, {each["outcome"] for each in results.values()})
         self.assertIn("access to all resources, unless",
                       self.conform("--print-rbac", "--id=api/policy/takes-parameters")[0])
 
     def test_a_role_that_equals_cluster_admin_says_so_and_what_to_skip(self):
-        text = self.conform("--print-rbac", "--focus=auth/rbac/,config/secret/")[0]
+        text = self.conform("--print-rbac", "--only=auth/rbac/,config/secret/")[0]
         self.assertIn("THIS ROLE EQUALS cluster-admin", text)
         skipped = re.findall(r"^#   (\w+), unless you add --skip (\S+)$", text, re.M)
         self.assertEqual(["bind", "escalate", "impersonate"], [power for power, _ in skipped])
-        text = self.conform("--print-rbac", "--focus=auth/rbac/,config/secret/",
+        text = self.conform("--print-rbac", "--only=auth/rbac/,config/secret/",
                             "--skip=" + ",".join(patterns for _, patterns in skipped))[0]
         self.assertNotRegex(text, "EQUALS|escalate|impersonate")
 

@@ -22,7 +22,7 @@ TEST(UpstreamHelp, HasALineForEachFlagThatIsAccepted) {
   StoreFlags store;
   Flags flags;
   store.AddTo(flags);
-  const std::string help = UpstreamHelp(kEtcd, flags, "store");
+  const std::string help = UpstreamHelp(kEtcd, flags, "tool component store");
   for (const char* flag : {"unsafe-no-fsync", "data-dir", "listen-peer-urls", "key-file", "max-wals"}) {
     EXPECT_TRUE(Lists(help, flag)) << flag;
   }
@@ -33,7 +33,7 @@ TEST(UpstreamHelp, HasALineForEachFlagThatIsAccepted) {
 TEST(UpstreamHelp, HasNoPortWithoutTls) {
   Flags flags;
   AddOtherApiserverFlags(flags);
-  const std::string help = UpstreamHelp(kKubeApiserver, flags, "apiserver");
+  const std::string help = UpstreamHelp(kKubeApiserver, flags, "tool component apiserver");
   EXPECT_TRUE(Lists(help, "admission-control"));
   EXPECT_TRUE(Lists(help, "apiserver-count"));
   EXPECT_FALSE(Lists(help, "insecure-port")) << "envtest would set it";

@@ -23,9 +23,9 @@ TEST(Completion, KnowsSubcommandsFlagsAndValues) {
     std::vector<std::string> words;
     std::string candidates;
   } cases[] = {
-      {{"com"}, ""},  // only old names
+      {{"com"}, "completion"},
       {{"h"}, "history hunt help"},
-      {{"tool", "com"}, "component completion"},
+      {{"tool", "com"}, "component"},
       {{"tool", "component", "store", "re"}, "repair-tail restore"},
       {{"history", "record", "--workload", "cas"}, "cas-register"},
       {{"hunt", "store", "--so"}, "--soak"},
@@ -36,7 +36,7 @@ TEST(Completion, KnowsSubcommandsFlagsAndValues) {
       {{"help", "tool", "component", "kub"}, "kubelet"},
       {{"chaos", "au"}, "audit"},
       {{"chaos", "run", "node-los"}, "node-loss"},
-      {{"chaos", "run", "--ou"}, "--out"},  // not its old spelling
+      {{"chaos", "run", "--ou"}, "--out"},
       {{"chaos", "audit", "--tol"}, "--tolerate"},
       {{"chaos", "run", "--tol"}, ""},
       {{"help", "hunt", "op"}, "operator"},
@@ -49,16 +49,14 @@ TEST(Completion, KnowsSubcommandsFlagsAndValues) {
       {{"conform", "--kubeconfig", ""}, ""},  // a file
       {{"conform", ""}, "list compare"},
       {{"conform", "--quick", ""}, "--backend --kubeconfig --context --image ..."},
-      {{"run", "--workload", "cas"}, "cas-register"},
-      {{"run", "--nemesis", "kill,pa"}, "kill,pause kill,partition"},
-      {{"run", "--nemesis=kill:f"}, "--nemesis=kill:for= --nemesis=kill:follower"},
-      {{"check", "--model", "mu"}, "multi-register mutex"},
-      {{"check", "history.jsonl", ""}, ""},
-      {{"explore", ""}, "raft trace"},
-      {{"store", "re"}, "repair-tail restore"},
+      {{"history", "record", "--nemesis", "kill,pa"}, "kill,pause kill,partition"},
+      {{"history", "record", "--nemesis=kill:f"}, "--nemesis=kill:for= --nemesis=kill:follower"},
+      {{"history", "check", "--model", "mu"}, "multi-register mutex"},
+      {{"history", "check", "history.jsonl", ""}, ""},
+      {{"tool", "explore", ""}, "raft trace"},
       {{"image", "p"}, "pull push"},
-      {{"bench", "st"}, "statefulset store"},
-      {{"scenario", "crash"}, "crash-loop"},
+      {{"tool", "bench", "st"}, "statefulset store"},
+      {{"tool", "scenario", "crash"}, "crash-loop"},
       {{"completion", ""}, "bash zsh fish"},
       {{"up", "--", "--no"}, ""},  // another program's
       {{"--mut"}, "--mutant"},

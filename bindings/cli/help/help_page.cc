@@ -44,20 +44,6 @@ void AddFlagEntries(const CommandRow& command, Parts& parts) {
   }
 }
 
-void AddOldSpellings(const CommandRow& command, Parts& parts) {
-  std::vector<std::string> spellings;
-  if (!command.old_names.empty()) spellings.push_back("`kubeproof " + command.stable_name() + "`");
-  for (const FlagRow& flag : command.flags) {
-    const FlagRow* current = flag.replaced_by.empty() ? &flag : command.FindFlag(flag.replaced_by);
-    if (current == nullptr || current->hidden) continue;
-    if (current != &flag) spellings.push_back(flag.syntax + " for " + current->syntax);
-    for (const std::string& old : flag.old_names)
-      spellings.push_back(WithDashes(old) + " for " + WithDashes(flag.name));
-  }
-  if (!spellings.empty())
-    parts.push_back({HelpKind::kText, "Older spellings still work: " + Join(spellings, ", ") + "."});
-}
-
 void AddCommandEntries(const CommandRow& command, Parts& parts) {
   const std::vector<const CommandRow*> below = CommandsBelow(command.name);
   if (!below.empty()) parts.push_back({HelpKind::kHeading, "Commands"});
@@ -126,7 +112,6 @@ std::vector<HelpPart> HelpPage(const CommandRow& command) {
   AddProse(command.description, parts);
   AddCommandEntries(command, parts);
   AddFlagEntries(command, parts);
-  AddOldSpellings(command, parts);
   for (const ValueList& list : command.lists) {
     const std::vector<Candidate> values = KnownValues(list.values);
     if (values.front().text.empty()) {

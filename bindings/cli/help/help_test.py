@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Help, suggestions, old spellings of flags, and the generated reference: help_test.py --kubeproof PROGRAM."""
+"""Help, suggestions, shared flags, and the generated reference: help_test.py --kubeproof PROGRAM."""
 
 import argparse
 import json
@@ -40,13 +40,6 @@ spec:
     metadata: {labels: {app: web}}
     spec: {containers: [{name: web, image: "web:1"}]}
 """
-# The commands that have been renamed since their release.
-RELEASED = """agent, agent install, agent status, agent uninstall, agent clean, agent inject, apiserver, behaviours,
-bench, bgp-speaker, cel, chaos audit, chaos compare, check, cloud-controller-manager, compare, completion,
-controller-manager, csi-driver, device-driver, dns, explain, explain network, explain scheduling, explore, explore raft,
-explore trace, federation, ingress, kubelet, load-balancer, mutants, nodes, properties, proxy, run, scenario, scheduler,
-serve, state-metrics, store, store dump, store repair-tail, store restore, store verify, torture, torture store,
-version"""
 
 
 class Case(unittest.TestCase):
@@ -71,8 +64,9 @@ class Help(Case):
         overview = self.kubeproof("--help")
         self.assertLessEqual(len(overview.splitlines()), 40)
         self.assertLessEqual(max(map(len, overview.splitlines())), 100)
-        self.assertEqual(re.findall(r"(?m)^  (\w+)  ", overview),
-                         "conform upgrade chaos audit hunt history python envtest report up image doctor tool".split())
+        self.assertEqual(re.findall(r"(?m)^  (\w+)(?:  |$)", overview),
+                         "conform upgrade chaos audit hunt history python envtest report up image doctor tool "
+                         "completion version".split())
         self.assertEqual(self.kubeproof("-h"), overview)
         self.assertNotRegex(overview, r"(?m)^  test |\b(guard|child|enclosure|relay|stock-node|python-core)\b")
         self.assertEqual(self.kubeproof("help"), overview)
@@ -105,7 +99,7 @@ class Mistakes(Case):
         for line, advice in [
                 ("confrom", 'unknown command "confrom"; did you mean "conform"?'),
                 ("audit", "name a chart or manifests"),
-                ("torture stor", "kubeproof hunt store --soak: unexpected argument"),
+                ("hunt store --soak stor", "kubeproof hunt store --soak: unexpected argument"),
                 ("chaos rnu", 'did you mean "run"?'),
                 ("help chaos rnu", 'did you mean "run"?'),
                 ("image pul x", 'did you mean "pull"?'),
@@ -113,11 +107,14 @@ class Mistakes(Case):
                 ("test", "run ./kubeproof test"),
                 ("conform --kubeconfg x", "unknown flag --kubeconfg; did you mean --kubeconfig?"),
                 ("conform --output x", "did you mean --out?"),
-                ("run --outptu x", "did you mean --out?"),
-                ("run --kubeconfig x", "use `kubeproof chaos run`"),
+                ("history record --outptu x", "did you mean --out?"),
+                ("history record --kubeconfig x", "use `kubeproof chaos run`"),
+                ("chaos run x.yaml --output x", "apply `kubeproof chaos schedule` again"),
+                ("chaos audit web.yaml", "use `kubeproof audit`"),
+                ("audit deployment/web --kubeconfig x", "use `kubeproof chaos audit`"),
                 ("chaos run -f x.yaml", "unknown flag -f; name the file without a flag"),
                 ("chaos run node-los", 'did you mean "node-loss"?'),
-                ("run --duration 30", "--duration: 30 has no unit; write 30s"),
+                ("history record --duration 30", "--duration: 30 has no unit; write 30s"),
                 ("chaos run pod-loss --backend simulator", "expected one of sim, process")]:
             with self.subTest(line):
                 self.assertIn(advice, self.kubeproof(line, 2))
@@ -129,54 +126,17 @@ class Mistakes(Case):
             self.assertIn(advice, self.kubeproof("chaos plan units.yaml", 2))
 
 
-class Spellings(Case):
-    def test_every_released_command_keeps_its_name(self) -> None:
-        last_words = {"behaviours": "list", "run": "record", "torture": "--soak", "torture store": "--soak"}
-        for name in map(str.strip, RELEASED.split(",")):
-            with self.subTest(name):
-                self.assertIn(f" {last_words.get(name, name.split()[-1])}` has all", self.kubeproof(f"{name} -h"))
-
-    def test_a_run_is_stored_under_the_name_that_older_versions_know(self) -> None:
-        self.kubeproof("history record --duration 1s --nemesis none --out r")
-        self.kubeproof("history check r/history.jsonl --model register --out c")
-        for directory, command in [("r", "kubeproof run --duration 1s"), ("c", "kubeproof check r/history.jsonl")]:
+class Names(Case):
+    def test_a_run_is_stored_under_the_name_of_its_command(self) -> None:
+        for line in "history record --duration 1s --nemesis none", "history check r/history.jsonl --model register":
+            directory = "r" if "record" in line else "c"
+            self.kubeproof(f"{line} --out {directory}")
             results = json.loads((self.directory / directory / "results.json").read_text())
-            self.assertRegex(results["command"], "^" + command)
+            self.assertEqual(results["command"], f"kubeproof {line} --out {directory}")
 
-    def test_both_audits_take_files_and_workloads(self) -> None:
-        (self.directory / "web.yaml").write_text(DEPLOYMENT)
-        for command in ("audit", "chaos audit"):
-            self.assertIn("PASS", self.kubeproof(f"{command} web.yaml --checks ready"))
-            self.assertIn("absent.yaml", self.kubeproof(f"{command} deployment/web --kubeconfig absent.yaml", 3))
-
-    def test_out_and_output_name_the_directory(self):
-        commands = ["run --duration 1s --nemesis none", "chaos run pod-loss", "upgrade --nodes 2"]
-        for number, command in enumerate(commands):
-            for flag in ("out", "output"):
-                with self.subTest(command=command, flag=flag):
-                    self.kubeproof(f"{command} --{flag} {flag}{number}")
-                    self.assertTrue((self.directory / f"{flag}{number}/report.html").is_file())
-
-    def test_old_and_current_spellings_have_the_same_result(self):
-        for command, current, old, code in [
-                ("run --nemesis none --out r", "--duration 1s", "--time 1s", 0),
-                ("hunt etcd", "--etcd ./no-etcd --duration 1s --out h", "--binary ./no-etcd --seconds 1 --output h", 3),
-                ("hunt store --list", "--duration 1s --out h", "--seconds 1 --output h", 0),
-                ("hunt operator --list", "--duration 1s", "--seconds 1", 0),
-                ("chaos init deployment/web", "--out x --namespace a", "--output x -n a", 3),
-                ("chaos audit deployment/web --kubeconfig none", "--out x --namespace a", "--output x -n a", 3),
-                ("conform --list", "--only gc/", "--focus gc/", 0),
-                ("upgrade --nodes 1", "--dry-run", "--plan", 0),
-                ("properties --dry-run", "--only properties/wal/*", "--id properties/wal/*", 0),
-                ("bench cel", "-o yaml", "--output yaml", 2),
-                ("mutants", "-o yaml", "--output yaml", 2)]:
-            with self.subTest(command):
-                self.assertEqual(self.kubeproof(f"{command} {old}", code), self.kubeproof(f"{command} {current}", code))
-
-    def test_json_has_one_spelling_and_keeps_its_old_ones(self):
-        for command, old in [("chaos coverage", "--json"), ("behaviours --official", "--output json")]:
-            self.assertEqual(json.loads(self.kubeproof(f"{command} -o json")),
-                             json.loads(self.kubeproof(f"{command} {old}")))
+    def test_version_and_completion_are_also_tools(self) -> None:
+        for line in "version", "completion bash":
+            self.assertEqual(self.kubeproof(f"tool {line}"), self.kubeproof(line))
 
 
 class SharedFlags(Case):

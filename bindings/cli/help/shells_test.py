@@ -27,9 +27,9 @@ LINES = {
     "kubeproof confo": "kubeproof conform",
     "kubeproof conform --area stora": "kubeproof conform --area storage",
     "kubeproof conform --backend=remo": "kubeproof conform --backend=remote",
-    "kubeproof run --workload cas": "kubeproof run --workload cas-register",
-    "kubeproof run --nemesis kill:leader:ev": "kubeproof run --nemesis kill:leader:every=",
-    "kubeproof check hist": "kubeproof check history.jsonl",
+    "kubeproof history record --workload cas": "kubeproof history record --workload cas-register",
+    "kubeproof history record --nemesis kill:leader:ev": "kubeproof history record --nemesis kill:leader:every=",
+    "kubeproof history check hist": "kubeproof history check history.jsonl",
 }
 
 

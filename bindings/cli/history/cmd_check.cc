@@ -1,4 +1,4 @@
-// kubeproof check HISTORY: whether a recorded history is as it should be, and if not, why.
+// kubeproof history check HISTORY: whether a recorded history is as it should be, and if not, why.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -126,14 +126,14 @@ int ConcludeCheck(const CheckFlags& flags, const history::Recording& recording,
   const bool has_page = !flags.out.empty() && !judgements.empty();
   const Status written = has_page ? WriteRecordedRun(flags.out, recording, judgements) : Status();
   if (!written.ok()) {
-    const int code = Complain("check", written.message(), kEnvironment);
+    const int code = Complain("history check", written.message(), kEnvironment);
     if (claim.refutations.empty()) return code;
   }
   reports::RunRecord run = flags.run;
   run.server = recording.server;
   AddOnlyResult(run, {.id = "check/" + CheckNameOf(flags), .backend = recording.backend, .seed = recording.seed},
                 std::move(claim), flags.lint ? "test-mistake" : "invalid-history");
-  return Conclude("check", std::move(run),
+  return Conclude("history check", std::move(run),
                   {.directory = written.ok() ? flags.out : "",
                    .otherwise = DefaultDirectory::kNone,
                    .own = {.has_page = has_page},
@@ -142,7 +142,7 @@ int ConcludeCheck(const CheckFlags& flags, const history::Recording& recording,
 
 int Lint(const CheckFlags& flags) {
   Result<history::Recording> recording = Read(flags);
-  if (!recording.ok()) return Complain("check", recording.status().message(), kUsage);
+  if (!recording.ok()) return Complain("history check", recording.status().message(), kUsage);
   reports::Claim claim("the test that recorded the history has none of the known mistakes");
   const int64_t operations = history::ActivityOf(*recording).called;
   claim.Needs("operations were examined for mistakes",
@@ -163,11 +163,11 @@ int Lint(const CheckFlags& flags) {
 
 int Convert(const CheckFlags& flags) {
   Result<history::Format> format = history::ParseFormat(flags.convert);
-  if (!format.ok()) return Complain("check", format.status().message(), kUsage);
+  if (!format.ok()) return Complain("history check", format.status().message(), kUsage);
   Result<history::Recording> recording = Read(flags);
-  if (!recording.ok()) return Complain("check", recording.status().message(), kUsage);
+  if (!recording.ok()) return Complain("history check", recording.status().message(), kUsage);
   const Status writable = history::CheckWritable(recording->events, *format);
-  if (!writable.ok()) return Complain("check", flags.file + ": " + writable.message(), kUsage);
+  if (!writable.ok()) return Complain("history check", flags.file + ": " + writable.message(), kUsage);
   std::fputs(history::WriteHistory(recording->events, *format).c_str(), stdout);
   return kNothingToJudge;
 }
@@ -234,13 +234,13 @@ std::string Hint(const CheckFlags& flags, const std::vector<history::Event>& eve
 
 int Check(const CheckFlags& flags) {
   Result<history::Recording> recording = Read(flags);
-  if (!recording.ok()) return Complain("check", recording.status().message(), kUsage);
+  if (!recording.ok()) return Complain("history check", recording.status().message(), kUsage);
   Result<checkers::Verdict> verdict = checkers::JudgeWithTies(
       recording->events, [&](const std::vector<history::Event>& events) { return Judge(flags, events); });
   const std::string hint = Hint(flags, recording->events);
   if (!verdict.ok()) {
     const std::string message = flags.file + ": " + verdict.status().message();
-    return Complain("check", message + (hint.empty() ? "" : "; " + hint), kUsage);
+    return Complain("history check", message + (hint.empty() ? "" : "; " + hint), kUsage);
   }
   if (verdict->valid != checkers::Valid::kTrue && !hint.empty()) verdict->explanation += hint + "\n";
   if (verdict->valid == checkers::Valid::kUnknown && flags.limited) {
@@ -259,10 +259,10 @@ int Check(const CheckFlags& flags) {
 
 int ShowCheck(const CheckFlags& flags) {
   const Result<history::Recording> recording = Read(flags);
-  if (!recording.ok()) return Complain("check", recording.status().message(), kUsage);
+  if (!recording.ok()) return Complain("history check", recording.status().message(), kUsage);
   Status known = flags.model.empty() ? Status() : linearizability::FindModel(flags.model).status();
   if (!flags.checker.empty()) known = checkers::FindChecker(flags.checker).status();
-  if (!known.ok()) return Complain("check", known.message(), kUsage);
+  if (!known.ok()) return Complain("history check", known.message(), kUsage);
   return PrintDryRun("check " + std::to_string(history::ActivityOf(*recording).called) + " operations of " +
                      flags.file + " with " + CheckNameOf(flags));
 }
@@ -275,7 +275,7 @@ int LintCheckOrConvert(const CheckFlags& flags) {
 
 int RunWithin(CheckFlags flags) {
   if (flags.memory == kNotGiven) return LintCheckOrConvert(flags);
-  if (flags.memory < 1) return Complain("check", "--memory must be at least 1", kUsage);
+  if (flags.memory < 1) return Complain("history check", "--memory must be at least 1", kUsage);
   std::optional<Memory> memory(flags.memory);
   flags.limited = &*memory;
   try {
@@ -315,8 +315,8 @@ Status CheckModeOf(const Flags& parser, const CheckFlags& flags) {
 }  // namespace
 
 int RunCheck(int argc, char** argv) {
-  CheckFlags flags{.run = BeginRun({argv, argv + argc})};
-  Flags parser("check");
+  CheckFlags flags{.run = BeginRun(CommandWords("history check", argc, argv))};
+  Flags parser("history check");
   parser.Text("o", &flags.output);
   parser.Text("model", &flags.model);
   parser.Text("checker", &flags.checker);
@@ -344,17 +344,18 @@ int RunCheck(int argc, char** argv) {
     if (parser.TakesValue(word) && i + 1 < argc) rest.push_back(argv[++i]);
   }
   Status status = parser.Parse(static_cast<int>(rest.size()), rest.data());
-  if (!status.ok()) return Complain("check", status.message(), kUsage);
+  if (!status.ok()) return Complain("history check", status.message(), kUsage);
   constexpr std::string_view kLinearizable = "linearizable:";
   if (flags.model.empty() && flags.checker.starts_with(kLinearizable)) {
     flags.model = std::exchange(flags.checker, "").substr(kLinearizable.size());
   }
-  if (!flags.output.empty() && flags.output != "json") return Complain("check", "-o must be json", kUsage);
-  if (flags.file.empty()) return Complain("check", "missing history file; see kubeproof history check -h", kUsage);
-  if (Status mode = CheckModeOf(parser, flags); !mode.ok()) return Complain("check", mode.message(), kUsage);
+  if (!flags.output.empty() && flags.output != "json") return Complain("history check", "-o must be json", kUsage);
+  if (flags.file.empty())
+    return Complain("history check", "missing history file; see kubeproof history check -h", kUsage);
+  if (Status mode = CheckModeOf(parser, flags); !mode.ok()) return Complain("history check", mode.message(), kUsage);
   for (const std::string& drawing : {flags.html, flags.svg}) {
     if (std::error_code absent; std::filesystem::equivalent(drawing, flags.file, absent))
-      return Complain("check", "the drawing would replace the history " + flags.file, kUsage);
+      return Complain("history check", "the drawing would replace the history " + flags.file, kUsage);
   }
   if (!flags.convert.empty()) flags.out.clear();
   return RunWithin(std::move(flags));

@@ -1,4 +1,4 @@
-// kubeproof run: clients work on a cluster while it is being broken, and what they saw is judged.
+// kubeproof history record: clients work on a cluster while it is being broken, and what they saw is judged.
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -53,11 +53,11 @@ int ReplayRun(const RunFlags& flags) {
   reports::RunRecord run = BeginRun(flags.arguments);
   const std::string& path = flags.replay;
   const Result<std::string> text = ReadText(path);
-  if (!text.ok()) return Complain("run", text.error().message(), kUsage);
+  if (!text.ok()) return Complain("history record", text.error().message(), kUsage);
   const auto replay = chaos::ParseReplay(*text);
-  if (!replay.ok()) return Complain("run", path + ": " + replay.error().message(), kUsage);
+  if (!replay.ok()) return Complain("history record", path + ": " + replay.error().message(), kUsage);
   const auto workload = workloads::FindWorkload(replay->workload);
-  if (!workload.ok()) return Complain("run", path + ": " + workload.error().message(), kUsage);
+  if (!workload.ok()) return Complain("history record", path + ": " + workload.error().message(), kUsage);
   if (flags.dry_run)
     return PrintDryRun("replay the workload " + replay->workload + " of " + path + " in the simulator");
   const history::Recording recording{.name = replay->workload,
@@ -83,13 +83,13 @@ int ReplayRun(const RunFlags& flags) {
                                                          : JudgementsOf(replay->workload, verdict, claim);
   const Status written = flags.output.empty() ? Status::Ok() : WriteRecordedRun(flags.output, recording, judgements);
   if (!written.ok()) {
-    const int code = Complain("run", written.message(), kEnvironment);
+    const int code = Complain("history record", written.message(), kEnvironment);
     if (claim.refutations.empty()) return code;
   }
   const bool has_page = !flags.output.empty() && written.ok();
   AddOnlyResult(run, {.id = "run/" + replay->workload, .backend = flags.backend, .seed = replay->seed}, claim,
                 "invalid-history");
-  return Conclude("run", std::move(run),
+  return Conclude("history record", std::move(run),
                   {.directory = flags.output, .otherwise = DefaultDirectory::kNone, .own = {.has_page = has_page}});
 }
 
@@ -180,7 +180,7 @@ class SeedSearch {
                   : last_.recovered                      ? "crash"
                                                          : "no-recovery");
     const bool has_crashed = !end.signal.empty() && !end.interrupted;
-    return Conclude("run", std::move(run_),
+    return Conclude("history record", std::move(run_),
                     {.directory = is_kept ? last_.directory : flags_.output,
                      .own = {.fields = last_.fields, .has_page = is_kept && !has_crashed}});
   }
@@ -205,7 +205,7 @@ int ShowRun(const RunFlags& flags) {
 
 int RunRun(int argc, char** argv) {
   const Result<RunFlags> flags = ParseRunFlags(argc, argv);
-  if (!flags.ok()) return Complain("run", flags.status().message(), kUsage);
+  if (!flags.ok()) return Complain("history record", flags.status().message(), kUsage);
   if (!flags->replay.empty()) return ReplayRun(*flags);
   return flags->dry_run ? ShowRun(*flags) : SeedSearch(*flags).Run();
 }

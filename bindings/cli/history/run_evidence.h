@@ -1,4 +1,4 @@
-// The evidence of `kubeproof run`, summed over its seeds.
+// The evidence of `kubeproof history record`, summed over its seeds.
 //
 // Operations must have succeeded, and each fault that the user named must have had an effect with at least one seed.
 // With --nemesis swarm, one effect of any fault is enough. Without --nemesis, none is needed. A history without

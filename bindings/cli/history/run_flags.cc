@@ -105,8 +105,8 @@ bool RunFlags::draws_faults() const { return nemesis == chaos::kSwarm || (nemesi
 
 Result<RunFlags> ParseRunFlags(int argc, char** argv) {
   RunFlags flags;
-  flags.arguments.assign(argv, argv + argc);
-  Flags parser("run");
+  flags.arguments = CommandWords("history record", argc, argv);
+  Flags parser("history record");
   parser.Text("workload", &flags.workload);
   parser.Text("nemesis", &flags.nemesis);
   parser.Text("only", &flags.nemesis);

@@ -1,4 +1,4 @@
-// The flags of `kubeproof run`.
+// The flags of `kubeproof history record`.
 #pragma once
 
 #include <string>

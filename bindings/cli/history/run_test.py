@@ -1,4 +1,4 @@
-"""The verdicts and files of `kubeproof run`, and `kubeproof check` on what it recorded. The first argument is the
+"""The verdicts and files of `history record`, and `history check` on what it recorded. The first argument is the
 program. fixtures/testing/controls/histories.yaml has the controls of each workload and fault."""
 import json
 import os
@@ -33,7 +33,8 @@ class Run(unittest.TestCase):
         return json.loads((self.directory / name).read_text(encoding="utf-8"))
 
     def test_results_keep_the_fields_of_earlier_releases(self):
-        self.kubeproof(0, "run", *SHORT, "--nemesis=kill:follower:every=500ms:for=100ms", "--seed=7", "--out=out")
+        self.kubeproof(0, "history", "record", *SHORT, "--nemesis=kill:follower:every=500ms:for=100ms", "--seed=7",
+                       "--out=out")
         results = self.read("out/results.json")
         expected = {"valid": "true", "recovered": True, "workload": "register", "backend": "sim", "clients": 10,
                     "members": 3, "seed": 7, "mutant": "", "nemesis": "kill:follower:every=500ms:for=100ms"}
@@ -50,21 +51,22 @@ class Run(unittest.TestCase):
         url = f"http://127.0.0.1:{port}"
         reader, writer = os.pipe()
         store = self.enterContext(subprocess.Popen(
-            [PROGRAM, "store", "--data-dir=data", f"--listen-client-urls={url}", f"--advertise-client-urls={url}",
-             "--listen-peer-urls=http://127.0.0.1:0", f"--ready-fd={writer}"],
+            [PROGRAM, "tool", "component", "store", "--data-dir=data", f"--listen-client-urls={url}",
+             f"--advertise-client-urls={url}", "--listen-peer-urls=http://127.0.0.1:0", f"--ready-fd={writer}"],
             cwd=self.directory, pass_fds=[writer], stderr=subprocess.DEVNULL))
         self.addCleanup(store.kill)
         os.close(writer)
         with os.fdopen(reader) as ready:
             self.assertTrue(ready.readline())
         for workload in ("counter", "list-append"):
-            self.kubeproof(0, "run", "--duration=500ms", "--seeds=2", f"--workload={workload}",
+            self.kubeproof(0, "history", "record", "--duration=500ms", "--seeds=2", f"--workload={workload}",
                            f"--etcd-endpoints={url}")
 
     def test_an_empty_value_does_not_select_another_subject(self):
-        for command in (["run", "--etcd="], ["run", "--etcd-endpoints="], ["conform", "--kubeconfig="],
+        for command in (["history", "record", "--etcd="], ["history", "record", "--etcd-endpoints="], ["conform",
+                                                                                                       "--kubeconfig="],
                         ["conform", "--context", " "], ["hunt", "kubernetes", "--replay="],
-                        ["conform", "--require-add-ons="], ["conform", "--tests="], ["run", "--nemesis="],
+                        ["conform", "--require-add-ons="], ["conform", "--tests="], ["history", "record", "--nemesis="],
                         ["audit", ".", "--upgrade-from="]):
             self.assertIn("must not be empty", self.kubeproof(2, *command).stderr)
         self.assertIn("warning: --id is empty", self.kubeproof(0, "conform", "--list", "--id=").stderr)
@@ -82,36 +84,38 @@ class Run(unittest.TestCase):
             events = [{"type": kind, "process": process, "f": function, "value": value}
                       for process, (function, value, end) in enumerate(operations) for kind in ("invoke", end)]
             (self.directory / "history.jsonl").write_text("".join(json.dumps(event) + "\n" for event in events))
-            self.kubeproof(4, "check", "history.jsonl", judge)
+            self.kubeproof(4, "history", "check", "history.jsonl", judge)
 
     def test_a_fault_without_effect_is_named_by_every_command_and_file(self):
         idle = "the fault kill had no effect (the run ended before it was injected)"
         faults = "--nemesis=kill:every=1m,pause:follower:every=300ms:for=100ms"
-        self.assertEqual(self.last_line(4, "run", *SHORT, faults, "--out=out"), "NO VERDICT: " + idle)
+        self.assertEqual(self.last_line(4, "history", "record", *SHORT, faults, "--out=out"), "NO VERDICT: " + idle)
         self.assertEqual(self.read("out/results.json")["valid"], "true")
         self.assertEqual(self.read("out/verdicts.json")["valid"], "unknown")
         for flags in ([], ["--format=jsonl"]):
-            self.assertIn(idle, self.last_line(0, "check", "out/history.jsonl", "--model=register", *flags))
-        lint = self.kubeproof(1, "check", "out/history.jsonl", "--lint", "-o", "json")
+            self.assertIn(idle, self.last_line(0, "history", "check", "out/history.jsonl", "--model=register", *flags))
+        lint = self.kubeproof(1, "history", "check", "out/history.jsonl", "--lint", "-o", "json")
         self.assertEqual(json.loads(lint.stdout)["mistakes"], [{"rule": "toothless", "message": idle}])
         self.assertEqual(lint.stderr.splitlines()[-1], "FAIL: toothless: " + idle)
 
     def test_faults_that_the_user_did_not_name_need_no_effect(self):
-        self.assertIn("none of the random faults had an effect", self.last_line(0, "run", "--duration=50ms"))
-        self.kubeproof(4, "run", "--duration=50ms", "--nemesis=swarm")
+        self.assertIn("none of the random faults had an effect", self.last_line(0, "history", "record",
+                                                                                "--duration=50ms"))
+        self.kubeproof(4, "history", "record", "--duration=50ms", "--nemesis=swarm")
 
     def test_a_seed_without_effect_does_not_end_a_search(self):
-        line = self.last_line(0, "run", *SHORT, "--nemesis=kill:follower", "--duration=1500ms", "--seeds=12")
+        line = self.last_line(0, "history", "record", *SHORT, "--nemesis=kill:follower", "--duration=1500ms",
+                              "--seeds=12")
         self.assertRegex(line, r"^PASS: 12 histories are valid; .*no fault had an effect in \d+ of")
         results = json.loads(max(Path(self.directory).glob("runs/*/results.json")).read_text())
         self.assertIn("kill had an effect", results["verdict"]["line"])
 
     def test_one_client_needs_no_overlap(self):
-        self.assertIn("one client cannot show a race", self.last_line(0, "run", *SHORT, "--clients=1"))
+        self.assertIn("one client cannot show a race", self.last_line(0, "history", "record", *SHORT, "--clients=1"))
 
     def test_a_sequential_history_passes_with_that_limit(self):
         self.assertIn("no race could show",
-                      self.last_line(0, "run", "--workload=register", "--nemesis=none", "--rate=100"))
+                      self.last_line(0, "history", "record", "--workload=register", "--nemesis=none", "--rate=100"))
 
     def test_probes_count_only_if_the_steady_state_reads_their_result(self):
         container = {"name": "web", "image": "kubeproof/testpod", "args": ["http"],
@@ -138,11 +142,12 @@ class Run(unittest.TestCase):
         self.assertIn("runs/hunt/earlier/0001-hunt-store", self.kubeproof(0, *hunt).stderr)
         self.assertEqual((self.directory / "runs/hunt/earlier/0001-hunt-store/search.json").read_text(), found)
         self.assertNotIn("earlier", self.kubeproof(0, *hunt).stderr)
-        self.assertIn("0002-hunt-store", self.kubeproof(0, "run", *SHORT, "--out=runs/hunt").stderr)
-        self.assertNotIn("earlier", self.kubeproof(0, "run", *SHORT, "--out=runs/hunt").stderr)
-        self.assertIn("0003-run", self.kubeproof(1, *broken, "--resume").stderr)
+        self.assertIn("0002-hunt-store", self.kubeproof(0, "history", "record", *SHORT, "--out=runs/hunt").stderr)
+        self.assertNotIn("earlier", self.kubeproof(0, "history", "record", *SHORT, "--out=runs/hunt").stderr)
+        self.assertIn("0003-history-record", self.kubeproof(1, *broken, "--resume").stderr)
         self.assertEqual(self.read("runs/hunt/search.json")["findings"], json.loads(found)["findings"])
-        self.assertIn("kubeproof run", self.read("runs/hunt/earlier/0003-run/results.json")["command"])
+        self.assertIn("kubeproof history record",
+                      self.read("runs/hunt/earlier/0003-history-record/results.json")["command"])
 
     def test_a_failed_run_and_an_edited_experiment_are_kept(self):
         failing = ["--mutant", "replicaset-ignores-deletions", "chaos", "run", "pod-loss", "--out", "out"]
@@ -169,38 +174,38 @@ class Run(unittest.TestCase):
 
     def test_a_conversion_warns_about_a_model(self):
         history = Path(__file__).resolve().parents[3] / "fixtures/testing/histories/stale-read.jsonl"
-        done = self.kubeproof(0, "check", history, "--model=register", "--convert=edn")
+        done = self.kubeproof(0, "history", "check", history, "--model=register", "--convert=edn")
         self.assertIn("--model has no effect", done.stderr)
         self.assertIn(":invoke", done.stdout)
 
     def test_a_power_cut_that_only_kills_the_member_has_an_effect(self):
-        self.assertRegex(self.last_line(0, "torture", "store", "--members=1", "--cycles=1", "--writers=2",
+        self.assertRegex(self.last_line(0, "hunt", "store", "--soak", "--members=1", "--cycles=1", "--writers=2",
                                         "--watchers=1", "--seed=2"), "^PASS: .*1 cycle had a fault with an effect")
 
     def test_a_fault_with_an_effect_needs_no_overlap(self):
-        self.assertIn("no race could show", self.last_line(0, "run", "--nemesis=clock-skew", "--rate=20"))
+        self.assertIn("no race could show", self.last_line(0, "history", "record", "--nemesis=clock-skew", "--rate=20"))
 
     def test_a_shrunk_run_passes_once_its_bug_is_fixed(self):
         lines = [{"workload": "cas-register", "members": 1},
                  *({"type": kind, "process": 0, "f": "cas", "key": 3, "value": [1, 1]} for kind in ("invoke", "ok"))]
         (self.directory / "replay").write_text("".join(json.dumps(line) + "\n" for line in lines), encoding="utf-8")
-        self.assertIn("1 step of an invalid run was answered", self.last_line(0, "run", "--replay=replay"))
+        self.assertIn("1 step of an invalid run was answered", self.last_line(0, "history", "record",
+                                                                              "--replay=replay"))
 
     def test_faults_without_a_target_are_refused(self):
         for fault in ("kill:follower", "partition", "move-leader", "move-leader:one", "defrag:nonesuch"):
-            self.assertIn("has no target", self.kubeproof(2, "run", "--members=1", "--nemesis", fault).stderr)
+            self.assertIn("has no target", self.kubeproof(2, "history", "record", "--members=1", "--nemesis",
+                                                          fault).stderr)
 
     def test_a_flag_that_would_change_the_check_is_never_ignored(self):
-        (self.directory / "empty.yaml").write_text("", encoding="utf-8")
         for flag, command in (
-                ("--p99", ["audit", "empty.yaml", "--p99=1ms"]),
                 ("--tolerate", ["chaos", "audit", "--kubeconfig=none", "--tolerate=1s"]),
                 ("--ip-family", ["conform", "--kubeconfig=none", "--ip-family=dual"]),
                 ("--strict", ["conform", "--kubeconfig=none", "--quick", "--strict"]),
                 ("--duration", ["hunt", "kubernetes", "--rounds=1", "--duration=1h"]),
-                ("--workload", ["run", "--replay=none", "--workload=queue"]),
-                ("--backend sim", ["run", "--backend=sim", "--etcd=none"]),
-                ('"for=1s"', ["run", "--nemesis=compact:for=1s"])):
+                ("--workload", ["history", "record", "--replay=none", "--workload=queue"]),
+                ("--backend sim", ["history", "record", "--backend=sim", "--etcd=none"]),
+                ('"for=1s"', ["history", "record", "--nemesis=compact:for=1s"])):
             with self.subTest(command):
                 self.assertIn(flag + " cannot be used", self.kubeproof(2, *command).stderr)
         self.assertIn("--only replicsaet matches no behaviour",
@@ -209,19 +214,20 @@ class Run(unittest.TestCase):
                       self.kubeproof(0, "conform", "--backend=sim", "--slow", "--list").stderr)
 
     def test_options_of_a_fault_work(self):
-        self.kubeproof(0, "run", *SHORT, "--out=out", "--nemesis=delay:every=300ms:probability=0.5,compact:every=500ms")
+        self.kubeproof(0, "history", "record", *SHORT, "--out=out",
+                       "--nemesis=delay:every=300ms:probability=0.5,compact:every=500ms")
         lines = (self.directory / "out/history.jsonl").read_text(encoding="utf-8").splitlines()
         begun = [json.loads(line) for line in lines[1:] if "start-delay" in line]
         self.assertEqual(begun[1]["value"]["probability"], 0.5)
 
     def test_check_writes_files_only_with_out(self):
-        self.kubeproof(0, "run", *SHORT, "--out=out")
-        self.kubeproof(0, "check", "out/history.jsonl", "--model=register")
+        self.kubeproof(0, "history", "record", *SHORT, "--out=out")
+        self.kubeproof(0, "history", "check", "out/history.jsonl", "--model=register")
         self.assertEqual([each.name for each in self.directory.iterdir()], ["out"])
 
     @unittest.skipUnless(Path("/usr/bin/etcd").exists(), "etcd is not installed")
     def test_a_stock_etcd_is_recorded_as_processes(self):
-        self.kubeproof(0, "run", "--etcd=/usr/bin/etcd", "--members=1", "--duration=1s", "--out=out")
+        self.kubeproof(0, "history", "record", "--etcd=/usr/bin/etcd", "--members=1", "--duration=1s", "--out=out")
         self.assertEqual(self.read("out/results.json")["backend"], "process")
 
 

@@ -1,4 +1,4 @@
-// The outcome of one seed of `kubeproof run`, which its process sends to the parent.
+// The outcome of one seed of `kubeproof history record`, which its process sends to the parent.
 #pragma once
 
 #include <optional>

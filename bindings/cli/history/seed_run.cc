@@ -112,20 +112,20 @@ class SeedRun {
 
   int Run() {
     auto cluster = StartRunCluster(flags_, seed_.seed);
-    if (!cluster.ok()) return Complain("run", cluster.status().message(), kEnvironment);
+    if (!cluster.ok()) return Complain("history record", cluster.status().message(), kEnvironment);
     if (Status able = CheckFaultTargets(options_.faults, **cluster); !able.ok()) {
-      return Complain("run", able.message(), kUsage);
+      return Complain("history record", able.message(), kUsage);
     }
     if (flags_.draws_faults()) DrawFaults(**cluster);
     std::optional<workloads::FreshKeySpace> key_space;
     if (flags_.store.given()) key_space.emplace(**cluster);
     Result<chaos::RunResult> result = chaos::Run(**cluster, options_);
-    if (!result.ok()) return Complain("run", result.status().message(), kUsage);
+    if (!result.ok()) return Complain("history record", result.status().message(), kUsage);
     result_ = *std::move(result);
     Record((*cluster)->ServerIdentity());
     (*cluster).reset();
     const Status written = JudgeAndWrite();
-    return written.ok() ? kNothingToJudge : Complain("run", written.message(), kEnvironment);
+    return written.ok() ? kNothingToJudge : Complain("history record", written.message(), kEnvironment);
   }
 
  private:
@@ -186,7 +186,7 @@ class SeedRun {
     const Result<bool> shrunk = ShrinkInto(path, flags_, options_, result_);
     if (!shrunk.ok() || !*shrunk) return shrunk.status();
     const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + ActiveMutant() + " ";
-    report_.recipe = "kubeproof " + mutant + "run --replay " + reports::ShellWord(path);
+    report_.recipe = "kubeproof " + mutant + "history record --replay " + reports::ShellWord(path);
     recording_.options = recording_.options.With("recipe", report_.recipe);
     return WriteVerdict(verdict);
   }

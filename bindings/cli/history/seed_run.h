@@ -1,4 +1,5 @@
-// One seed of `kubeproof run`: it starts a cluster, runs the workload, checks the history and writes its files.
+// One seed of `kubeproof history record`: it starts a cluster, runs the workload, checks the history and writes its
+// files.
 #pragma once
 
 #include <functional>

@@ -54,13 +54,13 @@ struct StoreHuntFlags {
 
 Status ReadStoreHuntFlags(const std::string& target, int argc, char** argv, StoreHuntFlags& wanted) {
   chaos::HuntOptions& options = wanted.options;
-  HuntDuration duration{.seconds = 600};
+  std::string duration;
   int seed = 1;
   bool no_recipes = false;
   bool no_workloads = false;
   Flags flags("hunt " + target);
   flags.Text("etcd", &options.etcd);
-  duration.AddTo(flags);
+  flags.DurationText("duration", &duration);
   flags.Integer("seed", &seed);
   flags.Boolean("no-recipes", &no_recipes);
   flags.Boolean("no-workloads", &no_workloads);
@@ -71,7 +71,7 @@ Status ReadStoreHuntFlags(const std::string& target, int argc, char** argv, Stor
   flags.Boolean("list", &wanted.list);
   flags.Boolean("dry-run", &wanted.dry_run);
   if (Status parsed = flags.Parse(argc, argv); !parsed.ok()) return parsed;
-  const Result<Duration> time = duration.Resolve(flags);
+  const Result<Duration> time = ParseHuntDuration(duration, 600s);
   if (!time.ok()) return time.status();
   if (wanted.list) return flags.CheckMode({.name = "with --list", .uses = {"list"}});
   if (target == "etcd" && options.etcd.empty()) options.etcd = "/usr/bin/etcd";

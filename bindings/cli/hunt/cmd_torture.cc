@@ -1,8 +1,8 @@
-// kubeproof torture store: kills and stops members of a store of real processes, and cuts their power, under load,
+// kubeproof hunt store --soak: kills and stops members of a store of real processes, and cuts their power, under load,
 // again and again. Every acknowledged write must be there afterwards, and every watcher must have seen all of them.
 //
-// The faults are those of `kubeproof run`. Unlike that, it judges after each fault and keeps no history, so it can go
-// on for days.
+// The faults are those of `kubeproof history record`. Unlike that, it judges after each fault and keeps no history, so
+// it can go on for days.
 #include <algorithm>
 #include <cstdio>
 
@@ -179,7 +179,7 @@ int RunTorture(int argc, char** argv) {
   TortureFlags options;
   std::vector<std::string> only;
   bool dry_run = false;
-  Flags flags("torture store");
+  Flags flags("hunt store --soak");
   flags.List("only", &only);
   flags.Boolean("dry-run", &dry_run);
   flags.Integer("cycles", &options.cycles);
@@ -189,24 +189,24 @@ int RunTorture(int argc, char** argv) {
   flags.Integer("seed", &options.seed);
   flags.Boolean("verbose", &options.verbose);
   flags.Text("out", &options.out);
-  if (Status parsed = flags.Parse(argc - 1, argv + 1); !parsed.ok())
-    return Complain("torture", parsed.message(), kUsage);
+  if (Status parsed = flags.Parse(argc, argv); !parsed.ok())
+    return Complain("hunt store --soak", parsed.message(), kUsage);
   if (options.members < 1 || options.members > 9 || options.cycles < 1 || options.writers < 1 || options.watchers < 0) {
-    return Complain("torture", "--members must be 1 to 9, --cycles and --writers greater than 0", kUsage);
+    return Complain("hunt store --soak", "--members must be 1 to 9, --cycles and --writers greater than 0", kUsage);
   }
   const Result<std::vector<FaultKind>> kinds = KindsNamed(only);
-  if (!kinds.ok()) return Complain("torture", kinds.status().message(), kUsage);
+  if (!kinds.ok()) return Complain("hunt store --soak", kinds.status().message(), kUsage);
   options.kinds = *kinds;
   if (dry_run) return ShowCycles(options);
   Result<search::Campaign> campaign = BeginSearch({options.out});
-  if (!campaign.ok()) return Complain("torture", campaign.status().message(), kUsage);
+  if (!campaign.ok()) return Complain("hunt store --soak", campaign.status().message(), kUsage);
   if (!only.empty()) campaign->claim().Limit("--only selected " + Join(only, ", "));
   Result<std::string> folder = fixtures::MakeTemporaryFolder("kubeproof-torture-");
-  if (!folder.ok()) return Complain("torture", folder.status().message(), kEnvironment);
-  reports::RunRecord run = BeginRun({argv, argv + argc});
+  if (!folder.ok()) return Complain("hunt store --soak", folder.status().message(), kEnvironment);
+  reports::RunRecord run = BeginRun(CommandWords("hunt store --soak", argc, argv));
   run.backends = {"process"};
   run.seed = static_cast<uint64_t>(options.seed);
-  const std::string replay = search::ReplayCommand({"torture store", {}, {argv + 2, argv + argc}});
+  const std::string replay = search::ReplayCommand({"hunt store --soak", {}, {argv + 1, argv + argc}});
   Status status = Torture(options, *folder, *campaign, replay).Run();
   // The logs explain an error or a finding.
   if ((status.ok() || search::IsInterrupted()) && campaign->ledger().findings.empty()) {
@@ -218,7 +218,7 @@ int RunTorture(int argc, char** argv) {
       "the store loses no acknowledged write and no watch event",
       {"cycle was run", "cycles were run"},
       {"cycle had a fault with an effect under load", "cycles had a fault with an effect under load"}};
-  return ConcludeSearch("torture", *campaign, status, terms, run);
+  return ConcludeSearch("hunt store --soak", *campaign, status, terms, run);
 }
 
 }  // namespace kp::cli

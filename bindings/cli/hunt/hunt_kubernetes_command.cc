@@ -18,6 +18,7 @@
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"
 #include "reports/runs/own_directory.h"
+#include "reports/stored_commands.h"
 
 namespace kp::cli {
 namespace {
@@ -153,7 +154,7 @@ Status ReportFinding(const SearchFlags& wanted, const hunt::ArenaOptions& arena,
 
 std::string SettingsOf(const SearchFlags& wanted) {
   return ClusterFlagsOf(wanted).substr(1) + (wanted.seeds > 0 ? " --seeds" : "") +
-         (wanted.focus.empty() ? "" : " --focus " + Join(wanted.focus, ",")) + (wanted.no_faults ? " --no-faults" : "");
+         (wanted.focus.empty() ? "" : " --only " + Join(wanted.focus, ",")) + (wanted.no_faults ? " --no-faults" : "");
 }
 
 Result<hunt::Checkpoint> ReadCheckpoint(const std::string& directory, const SearchFlags& wanted) {
@@ -162,6 +163,8 @@ Result<hunt::Checkpoint> ReadCheckpoint(const std::string& directory, const Sear
   if (!text.ok()) return text.status();
   Result<hunt::Checkpoint> checkpoint = hunt::ParseCheckpoint(*text);
   if (!checkpoint.ok()) return Status(Code::kInvalidArgument, path + ": " + checkpoint.status().message());
+  const std::string name = std::string(kHuntKubernetes) + " ";
+  checkpoint->settings = reports::WithCurrentNames(name + checkpoint->settings).substr(name.size());
   if (checkpoint->settings == SettingsOf(wanted)) return checkpoint;
   return Status(Code::kInvalidArgument, path + " is from a hunt with " + Quote(checkpoint->settings));
 }

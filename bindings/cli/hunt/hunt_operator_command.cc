@@ -46,8 +46,7 @@ std::string ReplayOf(const HuntFlags& wanted, const operators::Reproducer& findi
   replay.selection.insert(replay.selection.end(), {flag, has_no_cause             ? "none"
                                                          : finding.change.empty() ? operators::ToText(finding.plan)
                                                                                   : finding.change});
-  replay.without.insert(replay.without.end(),
-                        {flag, "--duration", "--seconds", "--seed", "--only", "--fields", "--skip-fields"});
+  replay.without.insert(replay.without.end(), {flag, "--duration", "--seed", "--only", "--fields", "--skip-fields"});
   return search::ReplayCommand(replay);
 }
 

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "bindings/cli/hunt/hunt_duration.h"
 #include "bindings/cli/hunt/stand_in_images.h"
 #include "fixtures/injection/faults/fault_table.h"
+#include "fixtures/options/flags.h"
 #include "fixtures/user/environment/user_network.h"
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/secrets/redaction.h"
@@ -14,7 +16,6 @@ namespace kp::cli {
 namespace {
 
 constexpr int kMostHuntJobs = 1000;
-constexpr int kSecondsForSamples = 300;
 
 Status Wrong(std::string message) { return {Code::kInvalidArgument, std::move(message)}; }
 
@@ -49,10 +50,9 @@ Status CheckModes(const HuntOperatorFlags& wanted, const Flags& flags) {
   if (wanted.list) return flags.CheckMode({.name = "with --list", .uses = {"list"}});
   if (Status checked = CheckCombinations(wanted, flags); !checked.ok() || !wanted.IsReplay()) return checked;
   // The replay commands of earlier releases have the flags of their search.
-  return flags.CheckExceptions(
-      {.name = wanted.generate ? "with --change" : "with --plan",
-       .ignores = {"duration", "seconds", "seed", "only", "fields", "skip-fields", "embedded-fields"},
-       .refuses = {"resume", "shard"}});
+  return flags.CheckExceptions({.name = wanted.generate ? "with --change" : "with --plan",
+                                .ignores = {"duration", "seed", "only", "fields", "skip-fields", "embedded-fields"},
+                                .refuses = {"resume", "shard"}});
 }
 
 void AddFlags(Flags& flags, HuntOperatorFlags& wanted) {
@@ -81,7 +81,7 @@ void AddFlags(Flags& flags, HuntOperatorFlags& wanted) {
   wanted.stock.AddTo(flags);
   flags.Text("crds", &wanted.definitions);
   flags.List("objects", &wanted.objects);
-  wanted.duration.AddTo(flags);
+  flags.DurationText("duration", &wanted.duration);
   flags.Integer("seed", &wanted.seed);
   flags.Integer("nodes", &wanted.nodes);
   flags.DurationText("patience", &wanted.patience);
@@ -149,8 +149,7 @@ Status ParseHuntOperatorFlags(int argc, char** argv, HuntOperatorFlags& wanted) 
   if (Status parsed = flags.Parse(argc, argv); !parsed.ok()) return parsed;
   if (Status checked = CheckModes(wanted, flags); !checked.ok() || wanted.list) return checked;
   // Samples have several scenarios, each of which begins with runs without faults.
-  if (wanted.objects.empty() && !flags.Given("seconds")) wanted.duration.seconds = kSecondsForSamples;
-  const Result<Duration> time = wanted.duration.Resolve(flags);
+  const Result<Duration> time = ParseHuntDuration(wanted.duration, wanted.objects.empty() ? 300s : 120s);
   if (!time.ok()) return time.status();
   if (wanted.nodes < 0) return Wrong("--nodes must be 0 or more");
   const Result<Duration> patience = ParseDuration(wanted.patience);

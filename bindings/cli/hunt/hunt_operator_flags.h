@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "bindings/cli/hunt/hunt_duration.h"
 #include "chaos/hunt/operators/search/hunt_changes.h"
 #include "chaos/hunt/operators/search/hunt_operator.h"
 #include "fixtures/options/stock_flags.h"
@@ -28,7 +27,7 @@ struct HuntOperatorFlags {
   std::vector<std::string> stand_ins;
   std::vector<std::string> allowed_hosts;
   std::string accept;
-  HuntDuration duration{.seconds = 120};
+  std::string duration;
   int seed = 1;
   int nodes = 1;  // the default of earlier releases, which is part of the settings of their hunts
   std::string patience = "20s";

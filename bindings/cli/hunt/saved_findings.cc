@@ -27,6 +27,7 @@
 #include "reference/containers/runtime/spawn.h"
 #include "reports/literal_text.h"
 #include "reports/replay_command.h"
+#include "reports/stored_commands.h"
 #include "reports/verdict.h"
 
 namespace kp::cli {
@@ -68,6 +69,8 @@ Result<SavedFinding> ReadFinding(const std::string& path) {
     if (!flag.is_string() || flag == Value("--")) return wrong("flags: expected strings other than --");
     finding.flags.push_back(flag.str());
   }
+  const std::string line = reports::WithCurrentNames("kubeproof hunt operator " + reports::ShellLine(finding.flags));
+  if (const auto words = reports::ReplayWords(line)) finding.flags.assign(words->begin() + 3, words->end());
   if (finding.flags.empty()) return wrong("flags: expected a list of the flags of `hunt operator`");
   return finding;
 }
@@ -117,7 +120,7 @@ RunningReplay StartReplay(const SavedFinding& finding, const FindingsReplay& rep
 
 // Prints the verdict, with the whole output unless it is a pass. Returns the exit code.
 int FinishReplay(const RunningReplay& running) {
-  if (!running.process.ok()) return Complain("replay", running.process.status().message(), kEnvironment);
+  if (!running.process.ok()) return Complain("report replay", running.process.status().message(), kEnvironment);
   int ended = 0;
   while (waitpid(*running.process, &ended, 0) < 0 && errno == EINTR) continue;
   const int code = WIFEXITED(ended) ? WEXITSTATUS(ended) : kEnvironment;
@@ -163,7 +166,7 @@ void SaveFindings(const search::Ledger& ledger, const search::RunDirectory& dire
 
 int ReplayFindings(const FindingsReplay& replay) {
   const Result<std::vector<SavedFinding>> findings = ReadFindings(replay);
-  if (!findings.ok()) return Complain("replay", findings.status().message(), kUsage);
+  if (!findings.ok()) return Complain("report replay", findings.status().message(), kUsage);
   if (replay.is_dry_run) {
     for (const SavedFinding& finding : *findings)
       std::puts(reports::Printable(reports::ShellLine(PublicArguments(WordsOf(finding, replay)))).c_str());

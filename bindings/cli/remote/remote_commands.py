@@ -67,7 +67,8 @@ def prepare_agents(cluster: Cluster) -> None:
     admin.call("/api/v1/namespaces", {"metadata": {"name": "kubeproof-agents"}})
     renewed = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days=1)
     for node in "node-1", "node-2":
-        admin.call(f"/apis/coordination.k8s.io/v1{AGENTS}/leases", {"metadata": {"name": node}, "spec": {
+        metadata = {"name": node, "annotations": {"chaos.kubeproof/node": '{"clockMs": 1, "loadPercent": 0}'}}
+        admin.call(f"/apis/coordination.k8s.io/v1{AGENTS}/leases", {"metadata": metadata, "spec": {
             "leaseDurationSeconds": 40, "renewTime": renewed.strftime("%Y-%m-%dT%H:%M:%S.%fZ")}})
         admin.call(CORE + "pods", {"metadata": {"name": node}, "spec": {
             "nodeName": node,
@@ -77,8 +78,8 @@ def prepare_agents(cluster: Cluster) -> None:
 
 def install_agents(cluster: Cluster) -> None:
     prepare_agents(cluster)
-    subprocess.run([cluster.program, "agent", "install", "--build=false", "--image=kubeproof:1", "--kubeconfig",
-                    cluster.kubeconfig], check=True, stdout=subprocess.DEVNULL)
+    subprocess.run([cluster.program, "chaos", "agent", "install", "--build=false", "--image=kubeproof:1",
+                    "--kubeconfig", cluster.kubeconfig], check=True, stdout=subprocess.DEVNULL)
 
 
 def prepare_web(cluster: Cluster) -> None:
@@ -184,23 +185,25 @@ COMMANDS = [
             prepare_web, is_reverted),
     Command("chaos-plan", "chaos plan drain.yaml --kubeconfig {proxied}", r"on node-\d, evicts default/web-"),
     Command("chaos-init", "chaos init deployment/web --out - --kubeconfig {proxied}", r"app=web"),
-    Command("chaos-audit", "chaos audit deployment/web --plan --checks pod-loss,drain --image a --kubeconfig {proxied}",
+    Command("chaos-audit",
+            "chaos audit deployment/web --dry-run --only pod-loss,drain --image a --kubeconfig {proxied}",
             r"evicts default/web-"),
     Command("chaos-list", "chaos list --kubeconfig {proxied}", r"sweep, begun", prepare_killed_run),
     Command("chaos-clean", "chaos clean --kubeconfig {proxied}", r"sweep, begun .*: undone", prepare_killed_run,
             is_reverted),
-    Command("agent-status", "agent status --kubeconfig {proxied}", r"node-1.*: ready"),
-    Command("agent-install", "agent install --build=false --image kubeproof:1 --kubeconfig {proxied}",
+    Command("agent-status", "chaos agent status --kubeconfig {proxied}", r"node-1.*: ready"),
+    Command("agent-install", "chaos agent install --build=false --image kubeproof:1 --kubeconfig {proxied}",
             r"node-1.*: ready", prepare_agents),
-    Command("agent-uninstall", "agent uninstall --kubeconfig {proxied}", "removed the agents", install_agents,
+    Command("agent-uninstall", "chaos agent uninstall --kubeconfig {proxied}", "removed the agents", install_agents,
             lacks("kubeproof-agents", "/api/v1/namespaces")),
-    Command("compare", "compare --kubeconfig {proxied} --with {direct} --seeds 2", r"\b[1-9]\d* requests",
+    Command("compare", "conform compare --kubeconfig {proxied} --with {direct} --seeds 2", r"\b[1-9]\d* requests",
             lists_are_subjects=True),
     # Nobody upgrades this cluster, so the watch may neither pass nor fail.
     Command("upgrade", "upgrade --kubeconfig {proxied} --timeout 1s", r"waiting for apiserver, kubelet-node-1",
             success=4),
-    Command("explain-scheduling", "explain scheduling {pod} --kubeconfig {proxied}",
+    Command("explain-scheduling", "tool explain scheduling {pod} --kubeconfig {proxied}",
             r"(?s)(node-\d: score.*){2}"),
-    Command("explain-network", "explain network {pod} svc/web:80 --kubeconfig {proxied}", r"(?s)(: allowed\n.*){3}"),
+    Command("explain-network", "tool explain network {pod} svc/web:80 --kubeconfig {proxied}",
+            r"(?s)(: allowed\n.*){3}"),
     Command("python", "python connect.py {proxied}", rf"2 nodes, {FILLERS} secrets"),
 ]

@@ -12,7 +12,6 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "conformance/engine/statement_results.h"
-#include "fixtures/options/command_table.h"
 #include "fixtures/options/flags.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reports/runs/run_folder.h"
@@ -76,10 +75,7 @@ int WritePages(const Json& input) {
 
 }  // namespace
 
-// The other commands below `report` have stable names of their own.
-int RunReportCommand(int argc, char** argv) {
-  const std::string_view command = argc < 2 ? "" : argv[1];
-  if (command != "pages") return Complain("report", UnknownCommand("report", command), kUsage);
+int RunPages(int argc, char** argv) {
   std::string documentation;
   std::string openapi;
   std::string out;
@@ -89,7 +85,7 @@ int RunReportCommand(int argc, char** argv) {
   flags.Text("out", &out);
   std::vector<char*> rest = {argv[0]};
   std::vector<std::filesystem::path> paths;
-  for (int i = 2; i < argc; ++i) {
+  for (int i = 1; i < argc; ++i) {
     if (argv[i][0] != '-' && !flags.TakesValue(argv[i - 1])) {
       paths.emplace_back(argv[i]);
     } else {

@@ -18,7 +18,7 @@
 namespace kp::cli {
 namespace {
 
-constexpr std::string_view kReplay = "replay";
+constexpr std::string_view kReplay = "report replay";
 
 // One finding for each cause that can be replayed, the worst first.
 reports::Findings Replayable(const reports::RunRecord& run, const std::string& only) {

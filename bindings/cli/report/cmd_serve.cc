@@ -1,4 +1,4 @@
-// kubeproof serve: the runs of a folder in a web browser, until Ctrl-C.
+// kubeproof report serve: the runs of a folder in a web browser, until Ctrl-C.
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
@@ -20,9 +20,9 @@ int RunServe(int argc, char** argv) {
   Flags flags;
   process.AddTo(flags);
   flags.Text("address", &address);
-  if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("serve", status.message(), kUsage);
+  if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("report serve", status.message(), kUsage);
   Result<RunList> runs = RunList::Open(folder);
-  if (!runs.ok()) return Complain("serve", runs.status().message(), kUsage);
+  if (!runs.ok()) return Complain("report serve", runs.status().message(), kUsage);
 
   runtime::posix::PosixEnv env(PosixOptionsOf(process));
   env.HandleSignals([&](int) { env.Stop(0); });
@@ -35,9 +35,9 @@ int RunServe(int argc, char** argv) {
     }
     browser.Handle(request, responder);
   });
-  if (!server.ok()) return Complain("serve", server.status().message(), kEnvironment);
+  if (!server.ok()) return Complain("report serve", server.status().message(), kEnvironment);
   if (Status status = (*server)->Listen(address); !status.ok())
-    return Complain("serve", status.message(), kEnvironment);
+    return Complain("report serve", status.message(), kEnvironment);
   const std::string bound = (*server)->Address();
   std::printf("Runs of %s: http://%s/ (press Ctrl-C to stop)\n", folder.c_str(), bound.c_str());
   std::fflush(stdout);

@@ -1,5 +1,4 @@
-#include "bindings/cli/report/compare_runs.h"
-
+// kubeproof report compare: the outcomes, recovery times and failures of two runs of an experiment, side by side.
 #include <algorithm>
 #include <cstdio>
 #include <map>
@@ -15,6 +14,8 @@
 
 namespace kp::cli {
 namespace {
+
+constexpr char kCompare[] = "report compare";
 
 // For how long each part of the steady state failed, and the whole after the last fault.
 std::map<std::string, Duration> FailuresIn(const reports::TestResult& result) {
@@ -61,14 +62,13 @@ reports::TestResult Compared(const reports::TestResult& before, const reports::T
   return result;
 }
 
-}  // namespace
-
+// Both are directories of runs, or their results.json.
 int CompareRuns(const std::string& before, const std::string& now, const std::vector<std::string>& arguments,
                 const std::string& output) {
   const auto old_run = ReadRun(before);
-  if (!old_run.ok()) return Complain("chaos", old_run.status().message(), kUsage);
+  if (!old_run.ok()) return Complain(kCompare, old_run.status().message(), kUsage);
   const auto new_run = ReadRun(now);
-  if (!new_run.ok()) return Complain("chaos", new_run.status().message(), kUsage);
+  if (!new_run.ok()) return Complain(kCompare, new_run.status().message(), kUsage);
   reports::RunRecord run = BeginRun(arguments);
   run.backends = new_run->backends;
   run.claim = reports::Claim("each experiment that passed before still passes");
@@ -84,7 +84,7 @@ int CompareRuns(const std::string& before, const std::string& now, const std::ve
     if (old->outcome != reports::Outcome::kPass && result.outcome != reports::Outcome::kPass)
       run.claim.Limit(run.results.back().message);
   }
-  if (run.results.empty()) return Complain("chaos", "the runs have no experiment in common", kUsage);
+  if (run.results.empty()) return Complain(kCompare, "the runs have no experiment in common", kUsage);
   for (const reports::TestResult& old : old_run->results) {
     if (std::ranges::count(run.results, old.id, &reports::TestResult::id) > 0) continue;
     run.claim.Limit(old.id + " is only in the old run");
@@ -95,7 +95,28 @@ int CompareRuns(const std::string& before, const std::string& now, const std::ve
                                                        .one = "result is no worse than before",
                                                        .why = "verdicts are missing"});
   run.claim.Limit("times were printed, but not judged");
-  return Conclude("chaos", run, {.directory = output, .otherwise = DefaultDirectory::kNone});
+  return Conclude(kCompare, run, {.directory = output, .otherwise = DefaultDirectory::kNone});
+}
+
+}  // namespace
+
+int RunReportCompare(int argc, char** argv) {
+  std::string out;
+  Flags flags(kCompare);
+  flags.Text("out", &out);
+  std::vector<char*> rest = {argv[0]};
+  std::vector<std::string> runs;
+  for (int i = 1; i < argc; ++i) {
+    if (argv[i][0] != '-' && !flags.TakesValue(argv[i - 1])) {
+      runs.emplace_back(argv[i]);
+    } else {
+      rest.push_back(argv[i]);
+    }
+  }
+  if (const Status parsed = flags.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok())
+    return Complain(kCompare, parsed.message(), kUsage);
+  if (runs.empty() || runs.size() > 2) return Complain(kCompare, "expected the directories of one or two runs", kUsage);
+  return CompareRuns(runs[0], runs.size() == 2 ? runs[1] : "runs/latest", CommandWords(kCompare, argc, argv), out);
 }
 
 }  // namespace kp::cli

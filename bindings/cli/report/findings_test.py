@@ -98,9 +98,13 @@ class Findings(unittest.TestCase):
                 self.assertIn(rule, self.kubeproof(1, "report", "replay", name).split("\n", 2)[2])
                 self.assertEqual((self.directory / name / "results.json").read_text(), before)
 
-    def test_a_replay_is_shown_with_the_name_that_was_typed(self):
-        for name in "audit", "chaos audit":
-            self.assertIn(f"replay: kubeproof {name} shop.yaml\n", self.kubeproof(1, *name.split(), "shop.yaml"))
+    def test_a_report_with_the_commands_of_an_earlier_release_is_replayed(self):
+        (self.directory / "history.jsonl").write_text(Path(HISTORY).read_text())
+        for sample, line in (("audit", "audit shop.yaml --only drain"),
+                             ("check", "history check history.jsonl --model register")):
+            with self.subTest(sample):
+                path = Path(__file__).with_name("earlier_release") / f"{sample}.json"
+                self.assertIn(f"\nkubeproof {line}", self.kubeproof(1, "report", "replay", str(path)))
 
     def test_a_dry_run_needs_no_release_of_kubernetes(self):
         self.assertIn("install", self.kubeproof(0, *FAILING["audit"], "--kubernetes", "./missing", "--dry-run"))

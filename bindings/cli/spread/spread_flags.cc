@@ -91,9 +91,7 @@ Status ParseForSeeds(Flags& flags, int argc, char** argv, SpreadFlags& wanted) {
   if (std::error_code error; std::filesystem::exists(experiment, error)) {
     return BadFlag("with --on, --experiment must name an experiment of the library, not a file");
   }
-  // The pods may have an older version, which knows only the old name.
-  for (std::string word : *others)
-    wanted.command.push_back(FlagOf(word) == "--only" ? word.replace(0, 6, "--focus") : word);
+  wanted.command.append_range(*others);
   wanted.command.emplace_back("--backend=sim");
   if (!experiment.empty()) wanted.command.push_back("--experiment=" + experiment);
   // The default is the number of the node's cores, but a pod has one CPU.

@@ -205,7 +205,7 @@ class Spread(OnFakeCluster):
         self.assertIn("FAIL: apps/replicaset/adopts", self.expect(1, *conform, *self.serve(["ok", "fails"])))
 
     def test_a_hunt_with_a_missing_shard_has_no_verdict_and_cannot_be_resumed(self) -> None:
-        hunt = ("hunt", "kubernetes", "--focus=pod", "--no-faults", "--skip-known", "--seeds=2", "--out=out")
+        hunt = ("hunt", "kubernetes", "--only=pod", "--no-faults", "--skip-known", "--seeds=2", "--out=out")
         self.assertIn("no verdict on seed 1", self.expect(4, *hunt, *self.serve(["fails", "ok"])))
         self.assertEqual(self.read("checkpoint.json")["rounds"], 1)
         self.assertIn("some seeds have no verdict", self.expect(2, *hunt, "--resume"))

@@ -240,8 +240,9 @@ class Downloads(unittest.TestCase):
 
     def test_a_bad_checksum_fails_each_command(self):
         self.mirror.files[path_of("1.36.2", "kube-proxy")] += b"#"
-        for command in (["up"], ["conform"], ["run", "--workload=kube-register"], ["chaos", "run", "pod-loss"],
-                        ["upgrade", "--to=1.37.0"], ["compare", "--with=1.37.0"], ["hunt", "kubernetes"]):
+        for command in (["up"], ["conform"], ["history", "record", "--workload=kube-register"],
+                        ["chaos", "run", "pod-loss"], ["upgrade", "--to=1.37.0"],
+                        ["conform", "compare", "--with=1.37.0"], ["hunt", "kubernetes"]):
             self.assertIn("kube-proxy has the checksum", self.kubeproof(*command, "--kubernetes=1.36.2"))
             self.assertEqual(os.listdir(self.cache), ["lock"])
         self.assert_fails("1.36", "kube-proxy has the checksum")

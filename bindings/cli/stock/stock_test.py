@@ -127,8 +127,9 @@ class Errors(Stock):
 
     def test_a_missing_binary_is_named_by_each_command(self):
         directory = self.binaries(names=CONTROL_PLANE[:2])
-        for command in (["up"], ["conform"], ["run", "--workload=kube-register"], ["chaos", "run", "pod-loss"],
-                        ["upgrade", "--to=1.35.0"], ["compare", "--with=1.35.0"]):
+        for command in (["up"], ["conform"], ["history", "record", "--workload=kube-register"], ["chaos", "run",
+                                                                                                 "pod-loss"],
+                        ["upgrade", "--to=1.35.0"], ["conform", "compare", "--with=1.35.0"]):
             output = self.kubeproof(*command, "--kubernetes", directory, code=3)
             self.assertIn("has no executable kube-scheduler", output)
 
@@ -174,7 +175,7 @@ class Errors(Stock):
                 (["up", "--kubernetes=1.34.3", "--emulated-version=1.33"], "--emulated-version cannot be used"),
                 (["conform", "--kubernetes=1.34.3", "--backend=sim"], "only with --backend process"),
                 (["conform", "--kubernetes=1.34.3", "--kubeconfig=a"], "only with --backend process"),
-                (["run", "--kubernetes=1.34.3"], "uses only the store"),
+                (["history", "record", "--kubernetes=1.34.3"], "uses only the store"),
                 (["upgrade", "--kubernetes=1.34.3"], "needs --to")):
             self.assertIn(expected, self.kubeproof(*arguments, code=2))
 
@@ -240,8 +241,8 @@ class Commands(Stock):
                                                   script))
 
     def test_the_oldest_supported_release_accepts_the_agents(self):
-        script = (f"{program} agent install --image kubeproof:1 --load true --kubeconfig $KUBECONFIG --timeout 5s; "
-                  "kubectl get daemonsets --all-namespaces -o yaml")
+        script = (f"{program} chaos agent install --image kubeproof:1 --load true --kubeconfig $KUBECONFIG "
+                  "--timeout 5s; kubectl get daemonsets --all-namespaces -o yaml")
         self.assertIn("container.apparmor.security.beta.kubernetes.io/agent: unconfined",
                       self.kubeproof("up", "--kubernetes", "1.29.4", "--", "sh", "-c", script))
 
@@ -257,8 +258,8 @@ class Commands(Stock):
 
     def test_run(self):
         for workload in ("kube-register", "kube-objects", "kube-binding", "kube-list"):
-            output = self.kubeproof("run", "--kubernetes", RELEASE, f"--workload={workload}", "--time=6s", "--rate=50",
-                                    "--nemesis=pause:apiserver:every=2s:for=500ms")
+            output = self.kubeproof("history", "record", "--kubernetes", RELEASE, f"--workload={workload}",
+                                    "--duration=6s", "--rate=50", "--nemesis=pause:apiserver:every=2s:for=500ms")
             self.assertIn("valid: true", output)
 
     def test_experiments_break_processes_and_the_api(self):
@@ -267,7 +268,7 @@ class Commands(Stock):
         self.assertIn("api-conflicts", names)
         with ThreadPoolExecutor(2) as threads:
             list(threads.map(lambda name: self.kubeproof("chaos", "run", name, "--kubernetes", RELEASE,
-                                                         "--output", name), ["scheduler-loss", *names]))
+                                                         "--out", name), ["scheduler-loss", *names]))
 
     def test_upgrade_changes_the_binaries(self):
         test = f'kubectl get --raw /version | grep gitVersion >> {self.directory}/versions'
@@ -278,7 +279,8 @@ class Commands(Stock):
 
     def test_compare_starts_both_releases(self):
         (self.directory / "requests.yaml").write_text("- {method: GET, path: /missing}\n")
-        output = self.kubeproof("compare", "--kubernetes", PREVIOUS, "--with", RELEASE, "--requests=requests.yaml")
+        output = self.kubeproof("conform", "compare", "--kubernetes", PREVIOUS, "--with", RELEASE,
+                                "--requests=requests.yaml")
         self.assertIn(PREVIOUS, output)
         self.assertIn(RELEASE, output)
 

@@ -1,4 +1,4 @@
-// The benchmarks of `kubeproof bench`.
+// The benchmarks of `kubeproof tool bench`.
 #pragma once
 
 #include <string>

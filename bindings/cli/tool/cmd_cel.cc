@@ -1,4 +1,4 @@
-// kubeproof cel EXPRESSION: what an expression of a rule comes to, for people who write rules.
+// kubeproof tool cel EXPRESSION: what an expression of a rule comes to, for people who write rules.
 #include <cstdio>
 #include <string>
 #include <vector>
@@ -40,11 +40,11 @@ int Evaluate(const CelFlags& flags) {
   cel::Variables variables;
   for (const auto& [name, file] : {std::pair("self", flags.self), std::pair("oldSelf", flags.old_self)}) {
     if (Status added = Add(name, file, environment, variables); !added.ok()) {
-      return Complain("cel", added.message(), kUsage);
+      return Complain("tool cel", added.message(), kUsage);
     }
   }
   const Result<cel::Program> program = cel::Program::Compile(flags.expression, environment);
-  if (!program.ok()) return Complain("cel", program.status().message(), kUsage);
+  if (!program.ok()) return Complain("tool cel", program.status().message(), kUsage);
   const auto [value, cost] = program->Evaluate(variables);
   if (flags.output == "json") {
     const std::string type(value.TypeName());
@@ -54,7 +54,7 @@ int Evaluate(const CelFlags& flags) {
             : api::Obj({{"value", cel::ToJson(value)}, {"type", type}, {"cost", static_cast<int64_t>(cost)}});
     std::printf("%s\n", api::ToJson(shown).c_str());
   } else if (value.is_error()) {
-    return Complain("cel", value.text(), kFailures);
+    return Complain("tool cel", value.text(), kFailures);
   } else {
     std::printf("%s\ntype: %s, cost: %s\n", value.ToString().c_str(), std::string(value.TypeName()).c_str(),
                 std::to_string(cost).c_str());
@@ -83,9 +83,9 @@ int RunCel(int argc, char** argv) {
     if (parser.TakesValue(word) && i + 1 < argc) rest.push_back(argv[++i]);
   }
   const Status status = parser.Parse(static_cast<int>(rest.size()), rest.data());
-  if (!status.ok()) return Complain("cel", status.message(), kUsage);
-  if (!flags.output.empty() && flags.output != "json") return Complain("cel", "-o must be json", kUsage);
-  if (flags.expression.empty()) return Complain("cel", "missing expression; see kubeproof help cel", kUsage);
+  if (!status.ok()) return Complain("tool cel", status.message(), kUsage);
+  if (!flags.output.empty() && flags.output != "json") return Complain("tool cel", "-o must be json", kUsage);
+  if (flags.expression.empty()) return Complain("tool cel", "missing expression; see kubeproof help tool cel", kUsage);
   return Evaluate(flags);
 }
 

@@ -1,4 +1,4 @@
-// kubeproof explain: why a pod runs where it does, and who may connect to whom.
+// kubeproof tool explain: why a pod runs where it does, and who may connect to whom.
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
@@ -18,13 +18,13 @@ int ExplainScheduling(ClusterReader& cluster, const std::string& named) {
   const std::string name = slash == std::string::npos ? named : named.substr(slash + 1);
   using Answer = ClusterReader::Answer;
   const Answer pod = cluster.Get({client::kPods, ns, name, ""});
-  if (!pod.ok()) return Complain("explain", pod.error().message(), kEnvironment);
+  if (!pod.ok()) return Complain("tool explain", pod.error().message(), kEnvironment);
   const Answer nodes = cluster.List(client::kNodes);
-  if (!nodes.ok()) return Complain("explain", nodes.error().message(), kEnvironment);
+  if (!nodes.ok()) return Complain("tool explain", nodes.error().message(), kEnvironment);
   const Answer pods = cluster.List(client::kPods);
-  if (!pods.ok()) return Complain("explain", pods.error().message(), kEnvironment);
+  if (!pods.ok()) return Complain("tool explain", pods.error().message(), kEnvironment);
   const Answer namespaces = cluster.List(client::kNamespaces);
-  if (!namespaces.ok()) return Complain("explain", namespaces.error().message(), kEnvironment);
+  if (!namespaces.ok()) return Complain("tool explain", namespaces.error().message(), kEnvironment);
   // What cannot be read, or is not there, changes scores only.
   std::vector<api::Value> workloads;
   for (const auto& [kind, resource] : {std::pair{"Service", client::kServices},
@@ -59,18 +59,19 @@ int RunExplain(int argc, char** argv) {
   Flags flags;
   flags.Text("kubeconfig", &kubeconfig);
   Status status = flags.Parse(static_cast<int>(rest.size()), rest.data());
-  if (!status.ok()) return Complain("explain", status.message(), kUsage);
+  if (!status.ok()) return Complain("tool explain", status.message(), kUsage);
   const std::string verb = words.empty() ? "" : words[0];
-  if (verb != "scheduling" && verb != "network") return Complain("explain", UnknownCommand("explain", verb), kUsage);
+  if (verb != "scheduling" && verb != "network")
+    return Complain("tool explain", UnknownCommand("tool explain", verb), kUsage);
   const bool is_network = words.size() == 3 && words[0] == "network";
   if (!is_network && (words.size() != 2 || words[0] != "scheduling")) {
-    return Complain("explain", "expected `scheduling POD` or `network POD TARGET`; see kubeproof tool explain -h",
+    return Complain("tool explain", "expected `scheduling POD` or `network POD TARGET`; see kubeproof tool explain -h",
                     kUsage);
   }
   const auto cluster = ClusterReader::Open(kubeconfig);
   if (!cluster.ok()) {
     const bool is_unnamed = cluster.status().code() == Code::kInvalidArgument;
-    return Complain("explain", cluster.status().message(), is_unnamed ? kUsage : kEnvironment);
+    return Complain("tool explain", cluster.status().message(), is_unnamed ? kUsage : kEnvironment);
   }
   return is_network ? ExplainNetwork(**cluster, words[1], words[2]) : ExplainScheduling(**cluster, words[1]);
 }

@@ -1,4 +1,4 @@
-// kubeproof explore raft: every state that a small cluster can get into, tried with the real raft::Node.
+// kubeproof tool explore raft: every state that a small cluster can get into, tried with the real raft::Node.
 #include <sys/resource.h>
 
 #include <algorithm>
@@ -68,8 +68,8 @@ Status ReportExploration(const Exploration& result, const std::string& replay, s
 // argv[0] is "explore".
 int ExploreRaft(const Scope& scope, size_t max_states, const std::string& out, int argc, char** argv) {
   Result<search::Campaign> campaign = BeginSearch({out});
-  if (!campaign.ok()) return Complain("explore", campaign.status().message(), kUsage);
-  const reports::RunRecord run = BeginRun({argv, argv + argc});
+  if (!campaign.ok()) return Complain("tool explore", campaign.status().message(), kUsage);
+  const reports::RunRecord run = BeginRun(CommandWords("tool explore", argc, argv));
   const double start = CpuSeconds();
   std::printf("%s\n", scope.ToString().c_str());
   Explorer explorer(scope);
@@ -83,14 +83,14 @@ int ExploreRaft(const Scope& scope, size_t max_states, const std::string& out, i
   const Exploration result = explorer.result();
   PrintFigures(result, std::max(CpuSeconds() - start, 1e-3));
   const Status status =
-      ReportExploration(result, search::ReplayCommand({"explore raft", {}, {argv + 2, argv + argc}}), *campaign);
+      ReportExploration(result, search::ReplayCommand({"tool explore raft", {}, {argv + 2, argv + argc}}), *campaign);
   // Without a message, no member can win an election, and every invariant holds trivially.
   const int64_t messages = scope.messages == 0 ? 0 : static_cast<int64_t>(result.messages);
   campaign->claim().Needs("distinct messages were exchanged", {.count = messages, .why = "the limits allow none"});
   campaign->claim().Limit("the limits were " + scope.ToString());
   const search::Terms terms{
       "raft", "no state violates an invariant of Raft", {"state was explored", "states were explored"}};
-  return ConcludeSearch("explore", *campaign, status, terms, run);
+  return ConcludeSearch("tool explore", *campaign, status, terms, run);
 }
 
 struct PrintedTrace : raft::TraceSink {
@@ -103,8 +103,8 @@ int PrintTrace(int argc, char** argv) {
   Flags flags;
   flags.Integer("seed", &seed);
   flags.Integer("steps", &steps);
-  if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("explore", status.message(), kUsage);
-  if (seed < 0 || steps < 0) return Complain("explore", "--seed and --steps must not be negative", kUsage);
+  if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("tool explore", status.message(), kUsage);
+  if (seed < 0 || steps < 0) return Complain("tool explore", "--seed and --steps must not be negative", kUsage);
   PrintedTrace trace;
   properties::TellRun(static_cast<uint64_t>(seed), static_cast<size_t>(steps), trace);
   return kNothingToJudge;
@@ -115,7 +115,7 @@ int PrintTrace(int argc, char** argv) {
 int RunExplore(int argc, char** argv) {
   const std::string_view verb = argc > 1 ? argv[1] : "";
   if (verb == "trace") return PrintTrace(argc - 1, argv + 1);
-  if (verb != "raft") return Complain("explore", UnknownCommand("explore", verb), kUsage);
+  if (verb != "raft") return Complain("tool explore", UnknownCommand("tool explore", verb), kUsage);
   int terms = 2;
   int commands = 2;
   int messages = 3;
@@ -127,7 +127,7 @@ int RunExplore(int argc, char** argv) {
   bool pre_vote = false;
   bool dry_run = false;
   std::string out;
-  Flags flags("explore raft");
+  Flags flags("tool explore raft");
   flags.Boolean("dry-run", &dry_run);
   flags.Integer("terms", &terms);
   flags.Integer("commands", &commands);
@@ -140,14 +140,14 @@ int RunExplore(int argc, char** argv) {
   flags.Boolean("pre-vote", &pre_vote);
   flags.Text("out", &out);
   if (Status status = flags.Parse(argc - 1, argv + 1); !status.ok()) {
-    return Complain("explore", status.message(), kUsage);
+    return Complain("tool explore", status.message(), kUsage);
   }
   const auto within = [](int value, size_t most) { return value >= 0 && static_cast<size_t>(value) <= most; };
   if (!within(terms, properties::kMaxTerms - 1) || !within(messages, properties::kMaxInFlight) ||
       !within(commands, 9) || !within(duplicates, 9) || !within(crashes, 9) || !within(heartbeats, 9)) {
-    return Complain("explore", "the limits are 3 terms, 4 messages, and 9 of everything else", kUsage);
+    return Complain("tool explore", "the limits are 3 terms, 4 messages, and 9 of everything else", kUsage);
   }
-  if (max_states < 0) return Complain("explore", "--max-states must not be negative", kUsage);
+  if (max_states < 0) return Complain("tool explore", "--max-states must not be negative", kUsage);
   const Scope scope{
       .terms = static_cast<size_t>(terms),
       .commands = static_cast<size_t>(commands),

@@ -1,4 +1,4 @@
-// kubeproof mutants: switches on one deliberate bug after the other and shows which tests notice.
+// kubeproof tool mutants: switches on one deliberate bug after the other and shows which tests notice.
 #include <algorithm>
 #include <cstdio>
 
@@ -17,7 +17,7 @@
 namespace kp::cli {
 namespace {
 
-int Complain(ExitCode code, const std::string& message) { return cli::Complain("mutants", message, code); }
+int Complain(ExitCode code, const std::string& message) { return cli::Complain("tool mutants", message, code); }
 
 #ifndef KP_NO_MUTANTS
 
@@ -67,7 +67,7 @@ void Judge(const KillMatrix& matrix, size_t selected, reports::RunRecord& run) {
                                        : "it needs no faults, although its entry says so");
     }
     reports::TestResult result{
-        .id = "mutants/" + row.name, .backend = "sim", .recipe = "kubeproof mutants --name " + row.name};
+        .id = "mutants/" + row.name, .backend = "sim", .recipe = "kubeproof tool mutants --only " + row.name};
     reports::Settle(result, claim.Needs(row.killed, "a test detected it", "no test detected it"));
     run.results.push_back(std::move(result));
   }
@@ -90,11 +90,11 @@ int RunMutants(int argc, char** argv) {
   (void)argc, (void)argv;
   return Complain(kUsage, "this build has no mutants");
 #else
-  reports::RunRecord record = BeginRun({argv, argv + argc});
+  reports::RunRecord record = BeginRun(CommandWords("tool mutants", argc, argv));
   MutantRunOptions options;
   std::string output;
   std::vector<std::string> names;
-  Flags flags("mutants");
+  Flags flags("tool mutants");
   std::string out;
   flags.Text("o", &output);
   flags.Text("out", &out);
@@ -147,7 +147,7 @@ int RunMutants(int argc, char** argv) {
                      std::to_string(selected) + " mutants have no verdict";
   }
   Judge(run.matrix(), selected, record);
-  return Conclude("mutants", std::move(record),
+  return Conclude("tool mutants", std::move(record),
                   {.directory = out, .otherwise = DefaultDirectory::kNone, .on_stderr = output == "json"});
 #endif
 }

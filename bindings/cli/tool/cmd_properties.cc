@@ -1,4 +1,4 @@
-// kubeproof properties: checks the laws of the cores over drawn schedules.
+// kubeproof tool properties: checks the laws of the cores over drawn schedules.
 #include <algorithm>
 #include <cstdio>
 
@@ -16,7 +16,7 @@
 namespace kp::cli {
 namespace {
 
-int Complain(const std::string& message) { return cli::Complain("properties", message, kUsage); }
+int Complain(const std::string& message) { return cli::Complain("tool properties", message, kUsage); }
 
 // `seeds` is 0 for as many as each property asks for.
 void CheckAll(const std::vector<const properties::Property*>& chosen, int seeds, reports::RunRecord& run) {
@@ -42,7 +42,7 @@ void CheckAll(const std::vector<const properties::Property*>& chosen, int seeds,
       std::printf("BROKEN  %s  seed %llu: %s\n", property->id.c_str(), static_cast<unsigned long long>(violation->seed),
                   violation->text.c_str());
       claim.Refute(violation->text);
-      result.recipe = reports::ReplayCommand({"properties", "--id", property->id}, violation->seed);
+      result.recipe = reports::ReplayCommand({"tool", "properties", "--only", property->id}, violation->seed);
     } else {
       std::printf("holds   %s  (%d seeds): %s\n", property->id.c_str(), wanted, property->law.c_str());
     }
@@ -65,7 +65,7 @@ int RunProperties(int argc, char** argv) {
   int seed = 1;
   int seeds = 0;  // as many as each property asks for
   bool dry_run = false;
-  Flags flags("properties");
+  Flags flags("tool properties");
   std::string out;
   flags.Text("out", &out);
   flags.List("only", &ids);
@@ -99,11 +99,11 @@ int RunProperties(int argc, char** argv) {
       lines.push_back(each->id + ": " + SeedsText(seed, seeds > 0 ? seeds : each->seeds));
     return PrintDryRun("check these properties", lines);
   }
-  reports::RunRecord run = BeginRun({argv, argv + argc});
+  reports::RunRecord run = BeginRun(CommandWords("tool properties", argc, argv));
   run.backends = {"sim"};
   run.seed = static_cast<uint64_t>(seed);
   CheckAll(chosen, seeds, run);
-  return Conclude("properties", std::move(run), {.directory = out, .otherwise = DefaultDirectory::kNone});
+  return Conclude("tool properties", std::move(run), {.directory = out, .otherwise = DefaultDirectory::kNone});
 }
 
 }  // namespace kp::cli

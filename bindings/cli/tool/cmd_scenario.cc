@@ -1,4 +1,4 @@
-// kubeproof scenario: reproduces a common problem on a throwaway cluster, diagnoses and fixes it.
+// kubeproof tool scenario: reproduces a common problem on a throwaway cluster, diagnoses and fixes it.
 #include <unistd.h>
 
 #include <cstdio>
@@ -52,7 +52,7 @@ Status Choose(const std::vector<std::string>& names, bool real_containers, std::
 
 reports::TestResult ResultOf(const Scenario& scenario, const Status& played) {
   reports::TestResult result{
-      .id = "scenario/" + scenario.name, .backend = "process", .recipe = "kubeproof scenario " + scenario.name};
+      .id = "scenario/" + scenario.name, .backend = "process", .recipe = "kubeproof tool scenario " + scenario.name};
   reports::Claim claim("the problem shows its symptom, and the fix removes it");
   if (!played.ok()) claim.Refute(played.message());
   reports::Settle(result, claim.Needs("parts were played", {.count = std::ssize(scenario.parts)}));
@@ -66,7 +66,7 @@ int PlayAll(const std::vector<std::string>& names, reports::RunRecord run, const
   options.real_containers = !options.traced || containers::CanTraceContainers().ok();
   std::vector<const Scenario*> chosen;
   if (Status status = Choose(names, options.real_containers, chosen); !status.ok())
-    return Complain("scenario", status.message(), status.code() == Code::kInvalidArgument ? kUsage : kEnvironment);
+    return Complain("tool scenario", status.message(), status.code() == Code::kInvalidArgument ? kUsage : kEnvironment);
   const auto handle_signals = [&run](fixtures::Cluster& started) {
     runtime::posix::PosixEnv& env = dynamic_cast<fixtures::ProcessCluster&>(started).posix_env();
     env.HandleSignals([&run, &env](int) {
@@ -75,13 +75,13 @@ int PlayAll(const std::vector<std::string>& names, reports::RunRecord run, const
     });
   };
   auto cluster = fixtures::StartCluster<fixtures::ProcessCluster>(options, {.prepare = handle_signals});
-  if (!cluster.ok() && run.aborted.empty()) return Complain("scenario", cluster.status().message(), kEnvironment);
+  if (!cluster.ok() && run.aborted.empty()) return Complain("tool scenario", cluster.status().message(), kEnvironment);
   int recovered = 0;
   for (const Scenario* scenario : chosen) {
     if (!run.aborted.empty()) break;
     const Status played = Play(*scenario, **cluster);
     if (!run.aborted.empty()) break;
-    if (played.code() == Code::kUnavailable) return Complain("scenario", played.message(), kEnvironment);
+    if (played.code() == Code::kUnavailable) return Complain("tool scenario", played.message(), kEnvironment);
     run.results.push_back(ResultOf(*scenario, played));
     if (!played.ok()) break;
     ++recovered;
@@ -91,13 +91,13 @@ int PlayAll(const std::vector<std::string>& names, reports::RunRecord run, const
   run.claim = reports::Claim("each problem shows its symptom, and its fix removes it");
   run.claim.Needs("problems were reproduced and fixed",
                   {.count = recovered, .of = std::ssize(chosen), .one = "problem was reproduced and fixed"});
-  return Conclude("scenario", std::move(run), {.directory = out, .otherwise = DefaultDirectory::kNone});
+  return Conclude("tool scenario", std::move(run), {.directory = out, .otherwise = DefaultDirectory::kNone});
 }
 
 }  // namespace
 
 int RunScenario(int argc, char** argv) {
-  const reports::RunRecord run = BeginRun({argv, argv + argc});
+  const reports::RunRecord run = BeginRun(CommandWords("tool scenario", argc, argv));
   bool list = false;
   std::string out;
   std::vector<std::string> names;
@@ -106,15 +106,15 @@ int RunScenario(int argc, char** argv) {
     ++argv;
     --argc;
   }
-  Flags flags("scenario");
+  Flags flags("tool scenario");
   flags.Text("out", &out);
   flags.Boolean("list", &list);
-  if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("scenario", status.message(), kUsage);
+  if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("tool scenario", status.message(), kUsage);
   if (list) {
     (void)flags.CheckMode({.name = "with --list", .uses = {"list"}});
     return List();
   }
-  if (names.empty()) return Complain("scenario", "missing name of a scenario; --list prints them", kUsage);
+  if (names.empty()) return Complain("tool scenario", "missing name of a scenario; --list prints them", kUsage);
   if (geteuid() != 0) {
     const auto ended = AsOwnRoot([&](const std::string&) { return PlayAll(names, run, out); });
     if (ended.ok()) return *ended;

@@ -2,7 +2,6 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/version.h"
-#include "fixtures/options/command_table.h"
 #include "reference/base/kubernetes_version.h"
 
 namespace kp::cli {
@@ -11,7 +10,7 @@ std::string_view Version() { return KP_VERSION; }
 
 int RunVersion(int argc, char** argv) {
   if (argc > 1) {
-    std::fprintf(stderr, "kubeproof %s: takes no arguments, got '%s'\n", TypedName("version").c_str(), argv[1]);
+    std::fprintf(stderr, "kubeproof version: takes no arguments, got '%s'\n", argv[1]);
     return kUsage;
   }
   std::printf("kubeproof %s (Kubernetes v%s.%s, etcd v3 API)\n", KP_VERSION, kKubernetesMajor, kKubernetesMinor);

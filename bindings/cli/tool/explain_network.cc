@@ -195,7 +195,7 @@ bool IsClusterIp(const Objects& objects, const Ip& address) {
 
 int ExplainNetwork(ClusterReader& cluster, const std::string& from, std::string to) {
   std::optional<Target> target = ParseTarget(std::move(to));
-  if (!target) return Complain("explain", "expected POD:PORT, svc/NAME:PORT or ADDRESS:PORT", kUsage);
+  if (!target) return Complain("tool explain", "expected POD:PORT, svc/NAME:PORT or ADDRESS:PORT", kUsage);
   Objects objects;
   for (const auto& [resource, list] : {std::pair(&client::kPods, &Objects::pods),
                                        {&client::kNodes, &Objects::nodes},
@@ -204,24 +204,24 @@ int ExplainNetwork(ClusterReader& cluster, const std::string& from, std::string 
                                        {&client::kServices, &Objects::services},
                                        {&client::kEndpointSlices, &Objects::slices}}) {
     const ClusterReader::Answer answer = cluster.List(*resource);
-    if (!answer.ok()) return Complain("explain", answer.error().message(), kEnvironment);
+    if (!answer.ok()) return Complain("tool explain", answer.error().message(), kEnvironment);
     objects.*list = ItemsOf(*answer);
   }
   const Value* pod = FindByKey(objects.pods, from, cluster.ns());
-  if (pod == nullptr) return Complain("explain", "no pod " + Quote(from), kEnvironment);
+  if (pod == nullptr) return Complain("tool explain", "no pod " + Quote(from), kEnvironment);
   const std::vector<Ip> client = api::PodIpsOf(*pod);
-  if (client.empty()) return Complain("explain", "pod " + Quote(from) + " has no address yet", kEnvironment);
+  if (client.empty()) return Complain("tool explain", "pod " + Quote(from) + " has no address yet", kEnvironment);
 
   const Result<Ip> address = AddressOf(objects, target->name, cluster.ns());
-  if (!address.ok()) return Complain("explain", address.status().message(), kEnvironment);
+  if (!address.ok()) return Complain("tool explain", address.status().message(), kEnvironment);
   const std::optional<Ip> source = api::OfFamily(client, address->family());
   if (!source) {
     const std::string family(api::NameOf(address->family()));
-    return Complain("explain", "pod " + Quote(from) + " has no " + family + " address", kEnvironment);
+    return Complain("tool explain", "pod " + Quote(from) + " has no " + family + " address", kEnvironment);
   }
   if (IsProxyOfService(objects, *address)) {
     return Complain(
-        "explain",
+        "tool explain",
         address->ToString() +
             " is a load balancer that connects to the pods itself, from an address that the cluster does not know",
         kEnvironment);
@@ -230,7 +230,7 @@ int ExplainNetwork(ClusterReader& cluster, const std::string& from, std::string 
   const std::string_view node = api::PodView(*pod).NodeName();
   const std::optional<ServiceRule> rule = FindRule(objects, {sent.to, sent.protocol, sent.port}, sent.from, node);
   if (rule ? rule->target.endpoints.empty() : IsClusterIp(objects, sent.to)) {
-    return Complain("explain", "nothing serves port " + std::to_string(sent.port), kEnvironment);
+    return Complain("tool explain", "nothing serves port " + std::to_string(sent.port), kEnvironment);
   }
   const bool allowed =
       rule ? ShowThroughService(objects, sent, *rule, node) : Show(objects, sent, Judge(objects, sent));

@@ -19,7 +19,7 @@ int GenerateMutants(char** argv) {
   // CLONE/build/PRESET/kubeproof
   std::string script = program.parent_path().parent_path().parent_path() / "chaos/mutants/generate.py";
   if (error || !std::filesystem::exists(script, error)) {
-    return Complain("mutants", "--generate needs the sources: run ./kubeproof in a clone of the repository",
+    return Complain("tool mutants", "--generate needs the sources: run ./kubeproof in a clone of the repository",
                     kEnvironment);
   }
   // The Python of the build has PyYAML.
@@ -29,7 +29,7 @@ int GenerateMutants(char** argv) {
   for (char** argument = argv + 1; *argument != nullptr; ++argument) arguments.push_back(*argument);
   arguments.push_back(nullptr);
   ::execv(interpreter.c_str(), arguments.data());
-  return Complain("mutants", interpreter + ": " + std::strerror(errno), kEnvironment);
+  return Complain("tool mutants", interpreter + ": " + std::strerror(errno), kEnvironment);
 }
 
 }  // namespace kp::cli

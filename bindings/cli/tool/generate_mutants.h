@@ -1,4 +1,4 @@
-// kubeproof mutants --generate: random changes of the sources, and which of them the tests notice.
+// kubeproof tool mutants --generate: random changes of the sources, and which of them the tests notice.
 #pragma once
 
 namespace kp::cli {

@@ -378,9 +378,9 @@ class Directories(Case):
 
     def test_commands_keep_every_file_whose_name_they_need_and_replace_their_own(self):
         commands = [[*UP, "--monitoring={}", "--", "true"], ["help", "--markdown=all", "--out={}"],
-                    ["run", "--duration=200ms", "--nemesis=none", "--out={}"],
+                    ["history", "record", "--duration=200ms", "--nemesis=none", "--out={}"],
                     ["conform", "--backend=sim", "--id=config/configmap/keys-are-checked", "--out={}"],
-                    ["hunt", "kubernetes", "--focus=pod", "--no-faults", "--skip-known", "--rounds=1", "--out={}"]]
+                    ["hunt", "kubernetes", "--only=pod", "--no-faults", "--skip-known", "--rounds=1", "--out={}"]]
         for command in commands:
             with self.subTest(command[0]):
                 first, second = self.directory / f"{command[0]}-1", self.directory / f"{command[0]}-2"
@@ -499,8 +499,8 @@ class Kubelet(Case):
     UID = "0b0e2f5c-1d0a-4c57-9f3e-6a1f0c9d2b77"
 
     def kubelet(self, name):
-        return ["kubelet", "--kubeconfig=config", f"--hostname-override={name}", "--root-dir=root", "--port=0",
-                "--runtime=process", "--host-network-only", "--node-ip=127.0.0.1", "--log-level=error"]
+        return ["tool", "component", "kubelet", "--kubeconfig=config", f"--hostname-override={name}", "--root-dir=root",
+                "--port=0", "--runtime=process", "--host-network-only", "--node-ip=127.0.0.1", "--log-level=error"]
 
     def test_removes_only_the_directories_of_pods_and_admits_no_second_kubelet(self):
         self.up("--kubeconfig=config")

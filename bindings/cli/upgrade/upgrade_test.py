@@ -82,13 +82,13 @@ class UpgradeCase(unittest.TestCase):
 
 class InTheSimulator(UpgradeCase):
     def test_plans_in_the_order_of_the_skew_policy(self) -> None:
-        said = self.upgrade(0, "--plan", "--from", "1.35", "--nodes=1", "--apiservers=2")
+        said = self.upgrade(0, "--dry-run", "--from", "1.35", "--nodes=1", "--apiservers=2")
         components = ["apiserver-0", "apiserver-1", "controller-manager-0", "scheduler-0", "kubelet-node-1"]
         self.assertEqual([line.split()[2:7:2] for line in said.replace(",", "").splitlines()[:-1]],
                          [[name, f"1.{old}", f"1.{old + 1}"] for old in (35, 36) for name in components])
 
     def test_goes_there_and_back_under_load(self) -> None:
-        said = self.upgrade(0, "--output=out")
+        said = self.upgrade(0, "--out=out")
         self.assertIn("; 12 steps from 1.36 to 1.37 and back were taken", said)
         self.assertRegex(said, r"kube-register, \d+ operations: valid: true")
         with open(self.folder + "/out/results.json", encoding="utf-8") as results:
@@ -199,7 +199,7 @@ class OnProcesses(UpgradeCase):
         said = ""
         try:
             with subprocess.Popen([program, "upgrade", "--kubeconfig", cluster.kubeconfig, "--pause=50ms",
-                                   f"--output={name}-out", *words], cwd=self.folder, text=True,
+                                   f"--out={name}-out", *words], cwd=self.folder, text=True,
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as watch:
                 for line in watch.stdout or []:
                     said += line

@@ -1,4 +1,4 @@
-// kubeproof store: one member of the etcd v3 store, with etcd's flag names.
+// kubeproof tool component store: one member of the etcd v3 store, with etcd's flag names.
 #include <signal.h>
 #include <unistd.h>
 
@@ -47,7 +47,7 @@ void Announce(int fd, const std::string& address) {
   const std::string line =
       "{\"pid\":" + std::to_string(getpid()) + ",\"address\":\"" + address + "\",\"port\":" + port + "}\n";
   if (write(fd, line.data(), line.size()) != static_cast<ssize_t>(line.size())) {
-    std::fprintf(stderr, "kubeproof store: cannot write to --ready-fd %d\n", fd);
+    std::fprintf(stderr, "kubeproof tool component store: cannot write to --ready-fd %d\n", fd);
   }
   close(fd);
 }
@@ -95,12 +95,12 @@ int64_t FreeSpace(const std::string& folder) {
 // What the user can do about a folder that is damaged.
 std::string WayOut(const store::ServerOptions& options) {
   const std::string folder = DataFolder(options);
-  return "; see `kubeproof store verify --data-dir " + folder +
-         "`, and `kubeproof store repair-tail` if only the last write is damaged";
+  return "; see `kubeproof tool component store verify --data-dir " + folder +
+         "`, and `kubeproof tool component store repair-tail` if only the last write is damaged";
 }
 
 int Complain(const std::string& message, ExitCode code) {
-  std::fprintf(stderr, "kubeproof store: %s\n", message.c_str());
+  std::fprintf(stderr, "kubeproof tool component store: %s\n", message.c_str());
   return code;
 }
 
@@ -223,7 +223,7 @@ int RunStore(int argc, char** argv) {
   Flags flags;
   store.AddTo(flags);
   if (as_etcd && WantsHelp(argc, argv)) {
-    std::printf("%s", UpstreamHelp(kEtcd, flags, "store").c_str());
+    std::printf("%s", UpstreamHelp(kEtcd, flags, "tool component store").c_str());
     return kPass;
   }
   // Not among the flags: ETCD_VERSION is often set in images, and means something else there.

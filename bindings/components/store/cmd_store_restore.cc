@@ -1,4 +1,4 @@
-// kubeproof store restore: a data folder from a snapshot, with etcdctl's flag names.
+// kubeproof tool component store restore: a data folder from a snapshot, with etcdctl's flag names.
 #include <cstdio>
 #include <optional>
 
@@ -16,7 +16,7 @@ namespace {
 constexpr Duration kTimeout = 1h;
 
 int Complain(const std::string& message, ExitCode code) {
-  std::fprintf(stderr, "kubeproof store restore: %s\n", message.c_str());
+  std::fprintf(stderr, "kubeproof tool component store restore: %s\n", message.c_str());
   return code;
 }
 

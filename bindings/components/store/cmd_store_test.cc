@@ -92,7 +92,7 @@ class Child {
 };
 
 std::unique_ptr<Child> Store(std::vector<std::string> flags) {
-  flags.insert(flags.begin(), {"kubeproof", "store", "--die-with-parent"});
+  flags.insert(flags.begin(), {"kubeproof", "tool", "component", "store", "--die-with-parent"});
   return std::make_unique<Child>(flags, nullptr);
 }
 
@@ -233,17 +233,18 @@ TEST_F(StoreProcess, ThreeMembersSurviveTheLossOfOne) {
 
 TEST_F(StoreProcess, WrongFlagsAreUsageErrors) {
   auto unknown = Store({"--no-such-flag"});
-  EXPECT_EQ(unknown->Output(), "kubeproof store: unknown flag --no-such-flag\n");
+  EXPECT_EQ(unknown->Output(), "kubeproof tool component store: unknown flag --no-such-flag\n");
   EXPECT_EQ(unknown->ExitCode(), kUsage);
   auto profile = Store({"--election-timeout-profile=fast"});
-  EXPECT_EQ(profile->Output(), "kubeproof store: --election-timeout-profile: expected etcd or roadmap, got \"fast\"\n");
+  EXPECT_EQ(profile->Output(),
+            "kubeproof tool component store: --election-timeout-profile: expected etcd or roadmap, got \"fast\"\n");
   EXPECT_EQ(profile->ExitCode(), kUsage);
 }
 
 TEST_F(StoreProcess, PortInUseIsOneLine) {
   const auto first = Single();
   auto second = Store({"--data-dir=" + (dir_ / "b").string(), "--listen-client-urls=http://" + clients_});
-  EXPECT_EQ(second->Output(), "kubeproof store: listen " + clients_ + ": address already in use\n");
+  EXPECT_EQ(second->Output(), "kubeproof tool component store: listen " + clients_ + ": address already in use\n");
   EXPECT_EQ(second->ExitCode(), kEnvironment);
 }
 
@@ -331,10 +332,10 @@ TEST_F(StoreProcess, ClientWorksOnStockEtcd) {
 
 class StoreFolder : public StoreProcess {
  protected:
-  // Exit code and output of `kubeproof store VERB` on the folder of a member that is down.
+  // Exit code and output of `kubeproof tool component store VERB` on the folder of a member that is down.
   std::pair<int, std::string> Run(const char* verb) {
     const std::string folder = "--data-dir=" + (dir_ / "a").string();
-    Child child({"kubeproof", "store", verb, folder}, nullptr);
+    Child child({"kubeproof", "tool", "component", "store", verb, folder}, nullptr);
     std::string output = child.Output();
     return {child.ExitCode(), output};
   }
@@ -404,7 +405,7 @@ TEST_F(StoreFolder, IsShownVerifiedAndRepaired) {
   EXPECT_NE(why.find("record checksum mismatch (in the last write"), std::string::npos) << why;
   const auto refused =
       Store({"--name=a", "--data-dir=" + (dir_ / "a").string(), "--listen-client-urls=http://127.0.0.1:0"});
-  EXPECT_NE(refused->Output().find("see `kubeproof store verify --data-dir " + (dir_ / "a").string()),
+  EXPECT_NE(refused->Output().find("see `kubeproof tool component store verify --data-dir " + (dir_ / "a").string()),
             std::string::npos);
   EXPECT_EQ(Run("repair-tail").first, kPass);
   EXPECT_EQ(Run("verify").first, kPass) << Run("verify").second;

@@ -186,7 +186,7 @@ Status StoreFlags::SetSizes() {
   if (!segment.ok()) return segment.error();
   options.preallocate_log = true;
   options.wal_segment_bytes = static_cast<uint64_t>(*segment) << 10;
-  // With small segments, as in `torture store`, values are read from files sooner as well.
+  // With small segments, as in `hunt store --soak`, values are read from files sooner as well.
   options.values_in_memory = std::min<size_t>(options.values_in_memory, 2 * options.wal_segment_bytes);
   options.snapshot_count = static_cast<uint64_t>(*snapshot_count);
   options.catch_up_entries = static_cast<uint64_t>(*catch_up);

@@ -1,4 +1,4 @@
-// The flags of `kubeproof store`: etcd's names, etcd's environment variables.
+// The flags of `kubeproof tool component store`: etcd's names, etcd's environment variables.
 #pragma once
 
 #include <string>

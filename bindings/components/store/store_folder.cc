@@ -29,7 +29,7 @@ struct FolderFlags {
   bool dry_run = false;
 };
 
-int Say(std::string_view message, ExitCode code) { return Complain("store", message, code); }
+int Say(std::string_view message, ExitCode code) { return Complain("tool component store", message, code); }
 
 std::string Where(const store::WalDamage& damage) {
   return damage.file + " offset " + std::to_string(damage.offset) + ": " + damage.what;
@@ -174,7 +174,7 @@ int RepairTail(runtime::posix::PosixEnv& env, const FolderFlags& flags, const st
     status = synced.value_or(Status(Code::kDeadlineExceeded, "the disk does not respond"));
   }
   if (!status.ok()) return Say(status.message(), kEnvironment);
-  std::printf("done; run `kubeproof store verify` to check the directory\n");
+  std::printf("done; run `kubeproof tool component store verify` to check the directory\n");
   return kPass;
 }
 
@@ -183,7 +183,7 @@ int RepairTail(runtime::posix::PosixEnv& env, const FolderFlags& flags, const st
 int RunStoreFolder(int argc, char** argv) {
   const std::string verb = argv[0];
   if (verb != "dump" && verb != "verify" && verb != "repair-tail") {
-    return Say(UnknownCommand("store", verb), kUsage);
+    return Say(UnknownCommand("tool component store", verb), kUsage);
   }
   FolderFlags options;
   Flags flags;

@@ -1,4 +1,5 @@
-// kubeproof store dump|verify|repair-tail: a member's data folder, looked at while the member does not run.
+// kubeproof tool component store dump|verify|repair-tail: a member's data folder, looked at while the member does not
+// run.
 #pragma once
 
 namespace kp::cli {

@@ -1,5 +1,5 @@
 // The record of a run of Python tests, written as that of `kubeproof conform`, and recorded histories as those of
-// `kubeproof run`.
+// `kubeproof history record`.
 #include "bindings/python/core/held_cluster.h"
 #include "bindings/python/core/history.h"
 #include "bindings/python/core/method.h"

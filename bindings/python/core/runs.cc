@@ -1,4 +1,4 @@
-// Workloads and faults by name, run as `kubeproof run` does.
+// Workloads and faults by name, run as `kubeproof history record` does.
 #include <cstdio>
 
 #include "bindings/python/core/held_cluster.h"

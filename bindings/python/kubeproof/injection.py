@@ -93,7 +93,7 @@ def chaos_command(verb: str, experiment: dict[str, Any], directory: str, flags: 
     """Writes an experiment into a directory, and returns the `kubeproof chaos` command for it."""
     path = Path(directory, "experiment.json")
     path.write_text(json.dumps(experiment), encoding="utf-8")
-    reports = ["--allow-disruptive", f"--output={directory}/report"] if verb == "run" else []
+    reports = ["--allow-disruptive", f"--out={directory}/report"] if verb == "run" else []
     return [_kubeproof.find_program(), "chaos", verb, str(path), *reports, *flags]
 
 

@@ -47,7 +47,7 @@ def test_results_are_in_the_reports_and_in_the_catalogue(tmp_path, workers):
     assert "price" in found["shop/orders/have-a-price"]["message"]
     assert record["behaviours"][0]["then"] == "an order is found again"
 
-    listed = subprocess.run([_kubeproof.find_program(), "behaviours", "-o", "json"], cwd=tmp_path, text=True,
+    listed = subprocess.run([_kubeproof.find_program(), "conform", "list", "-o", "json"], cwd=tmp_path, text=True,
                             capture_output=True, timeout=60, check=True)
     rows = {row["id"]: row for row in json.loads(listed.stdout)["behaviours"]}
     assert rows["shop/orders/are-kept"]["results"]["sim"] == "pass"

@@ -99,7 +99,7 @@ Result<Injectors::Child> Injectors::Start(const std::vector<std::string>& words)
 Status Injectors::KeepGuard() {
   if (!HasEnded(guard_)) return Status::Ok();
   guard_ = {};
-  auto guard = Start({"kubeproof", "agent", "guard", "--journal=" + folder_});
+  auto guard = Start({"kubeproof", "chaos", "agent", "guard", "--journal=" + folder_});
   if (!guard.ok()) return guard.status();
   guard_ = std::move(*guard);
   return Status::Ok();
@@ -112,8 +112,8 @@ void Injectors::Begin(const std::string& name, const Fault& fault) {
   const std::string limit = "--namespaces=" + Join(options_.place.namespaces, ",");
   auto child = !guarded.ok()
                    ? guarded
-                   : Start({"kubeproof", "agent", "inject", "--await-signs", "--journal=" + folder_, "--name=" + name,
-                            "--node=" + options_.place.node, "--network=" + options_.place.network,
+                   : Start({"kubeproof", "chaos", "agent", "inject", "--await-signs", "--journal=" + folder_,
+                            "--name=" + name, "--node=" + options_.place.node, "--network=" + options_.place.network,
                             "--iptables=" + options_.place.iptables, limit, "--fault=" + api::ToJson(ToValue(fault))});
   if (!child.ok()) {
     reports_[name] = {FaultState::kFailed, child.status().message()};

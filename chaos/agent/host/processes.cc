@@ -59,7 +59,7 @@ std::string FlagIn(const std::vector<std::string>& words, std::string_view flag)
 bool IsKubelet(const std::vector<std::string>& words, const std::string& node) {
   if (words.empty()) return false;
   const bool is_kubeproof = words[0] == "/proc/self/exe" || NameIn(words[0]).starts_with("kubeproof");
-  const bool is_bundled = is_kubeproof && words.size() > 1 && words[1] == "kubelet";
+  const bool is_bundled = is_kubeproof && words.size() > 3 && words[2] == "component" && words[3] == "kubelet";
   if (NameIn(words[0]) != "kubelet" && !is_bundled) return false;
   const std::string name = FlagIn(words, "--hostname-override");
   return name.empty() || node.empty() || name == node;
@@ -103,7 +103,7 @@ bool IsRuntime(int pid, const std::vector<std::string>& words) {
 
 // The load of a cpu or memory fault is a copy of its injector in the container's control groups.
 bool IsOfInjector(const std::vector<std::string>& words) {
-  return words.size() > 2 && NameIn(words[0]).starts_with("kubeproof") && words[1] == "agent" && words[2] == "inject";
+  return words.size() > 3 && NameIn(words[0]).starts_with("kubeproof") && words[2] == "agent" && words[3] == "inject";
 }
 
 // The bundled kubelet visits the network of its node, which a flag names.

@@ -1,4 +1,4 @@
-"""Small releases for the tests of `chaos audit`, and the means to audit them."""
+"""Small releases for the tests of `audit`, and the means to audit them."""
 
 import copy
 import json
@@ -120,7 +120,7 @@ class AuditTest(unittest.TestCase):
     def audit(self, *arguments: str, cwd: str = ".", text: str = "", **variables: str) -> Audited:
         out = Path(tempfile.mkdtemp(dir=self.root, prefix=".out"))
         flags = [] if "--emulated-version" in arguments else COMMAND[1:]
-        done = subprocess.run([COMMAND[0], "chaos", "audit", *arguments, *flags, "--out", out], cwd=self.root / cwd,
+        done = subprocess.run([COMMAND[0], "audit", *arguments, *flags, "--out", out], cwd=self.root / cwd,
                               env={**os.environ, **variables}, input=text, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, text=True, check=False, timeout=900)
         return Audited(done.returncode, done.stdout, out)

@@ -219,7 +219,7 @@ class Inputs(Charts):
         self.chart(workload(), budget(minAvailable=2), path="charts/a")
         self.chart("{{ broken }}", path="charts/b")
         (entry,) = yaml.safe_load((ROOT / ".pre-commit-hooks.yaml").read_text())
-        self.assertEqual(entry["entry"].split()[:3], ["kubeproof", "chaos", "audit"])
+        self.assertEqual(entry["entry"].split()[:2], ["kubeproof", "audit"])
         audited = self.audit(*entry["entry"].split()[3:], "charts/a/values.yaml", "charts/a/templates/all.yaml")
         self.assertEqual(len(self.expect(audited, BLOCKED).releases), 1)
 

@@ -25,7 +25,7 @@ class Files(AuditTest):
         return self.audit(self.write("all.yaml", *objects), *flags)
 
     def upgrade(self, old, new):
-        return self.of(*new, flags=["--upgrade-from", self.write("old.yaml", *old), "--checks=rollback"])
+        return self.of(*new, flags=["--upgrade-from", self.write("old.yaml", *old), "--only=rollback"])
 
 
 class Life(Files):
@@ -173,7 +173,7 @@ class Life(Files):
 
     def test_the_loss_of_a_node_that_has_all_pods(self):
         pinned = workload(pod={"nodeSelector": {"kubernetes.io/hostname": "big"}})
-        audited = self.expect(self.of(pinned, service(), flags=["--checks=node-loss"]))
+        audited = self.expect(self.of(pinned, service(), flags=["--only=node-loss"]))
         self.assertEqual(audited.found("risk"), {"node-loss all-pods-on-one-node Deployment/web"})
 
     def test_drains(self):
@@ -193,7 +193,7 @@ class Life(Files):
 
     def test_an_upgrade_that_takes_something_from_the_pods(self):
         pods = workload(replicas=1, strategy={"type": "Recreate"}, **WITH_CLAIM)
-        flags = ["--upgrade-from", self.write("old.yaml", pods, claim()), "--checks=upgrade"]
+        flags = ["--upgrade-from", self.write("old.yaml", pods, claim()), "--only=upgrade"]
         moved = [merged(each, {"metadata": {"namespace": "other"}}) for each in (pods, claim())]
         for new in ([pods], moved, [workload(**mounting(emptyDir={})), claim()]):
             self.expect(self.of(*new, flags=flags), "upgrade loses-volume Deployment/web")
@@ -207,7 +207,7 @@ class Life(Files):
             pod = changed["spec"]["template"]["spec"]
             pod["containers"][0]["volumeMounts"][0].update(mount)
             pod["volumes"] = [{"name": "scratch", "emptyDir": {}}]
-            return self.of(changed, flags=["--upgrade-from", self.write("old.yaml", database()), "--checks=upgrade"])
+            return self.of(changed, flags=["--upgrade-from", self.write("old.yaml", database()), "--only=upgrade"])
         self.expect(remounted(name="scratch"), "upgrade loses-volume StatefulSet/db")
         self.expect(remounted(subPath="data"), "upgrade loses-volume StatefulSet/db")
         self.expect(remounted())
@@ -215,13 +215,13 @@ class Life(Files):
     def test_an_upgrade_that_renames_a_port(self):
         renamed = workload(container={"ports": [{"name": "main", "containerPort": 8080}]}), service(target="main")
         self.expect(self.of(*renamed, flags=["--upgrade-from", self.write("old.yaml", workload(), service()),
-                                             "--checks=upgrade"]), "upgrade no-endpoints Service/web")
+                                             "--only=upgrade"]), "upgrade no-endpoints Service/web")
 
     def test_an_autoscaler_whose_second_pod_cannot_start(self):
         scaler = thing("autoscaling/v2", "HorizontalPodAutoscaler", "web", spec={
             "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}, "maxReplicas": 5})
         pods = workload(replicas=None, container=WITH_CLAIM["container"], pod={**WITH_CLAIM["pod"], **APART})
-        self.expect(self.of(pods, claim(), scaler, flags=["--checks=reapply"]), "reapply volume-in-use Deployment/web")
+        self.expect(self.of(pods, claim(), scaler, flags=["--only=reapply"]), "reapply volume-in-use Deployment/web")
 
     def test_secrets_that_controllers_write(self):
         reader = workload(container={"env": [{"name": "A", "valueFrom": {"secretKeyRef": {"name": "a", "key": "b"}}}]})
@@ -229,7 +229,7 @@ class Life(Files):
         self.expect(self.of(reader, thing("v1", "Secret", "a", metadata=generated)))
         old = self.write("old.yaml", reader, thing("v1", "Secret", "a", stringData={"b": "c"}))
         self.expect(self.of(reader, thing("external-secrets.io/v1", "ExternalSecret", "a"),
-                            flags=["--upgrade-from", old, "--checks=upgrade"]))
+                            flags=["--upgrade-from", old, "--only=upgrade"]))
 
     def test_a_misspelt_pull_secret(self):
         login = thing("v1", "Secret", "reg-cred", type="kubernetes.io/dockerconfigjson",
@@ -338,7 +338,7 @@ class Inputs(Files):
         self.refuses(self.of("# nothing\n"), 2, "found no installable chart, kustomization or Kubernetes object")
         self.refuses(self.of("a: [\n"), 2, "all.yaml: line")
         for flag, words in [("--kubeconfig=a", "a cluster of their own"), ("--set=a=b", "need a Helm chart"),
-                            ("--checks=upgrade", "need --upgrade-from"), ("--checks=pod-loss", "no check \"pod-loss\""),
+                            ("--only=upgrade", "need --upgrade-from"), ("--only=pod-loss", "no check \"pod-loss\""),
                             ("--upgrade-from=main", "not in a git repository"), ("--nodes=1", "--nodes: expected")]:
             self.refuses(self.of(workload(), flags=[flag]), 2, words)
 

@@ -109,34 +109,34 @@ class Planted(AuditTest):
 class Manifests(Planted):
     def test_data_that_is_not_base64(self):
         self.check(lambda text: self.outputs_of(
-            1, "chaos", "audit", self.write("new.yaml", secret(data={"password": text + "!"}))), is_quoted=False)
+            1, "audit", self.write("new.yaml", secret(data={"password": text + "!"}))), is_quoted=False)
 
     def test_an_update_that_the_server_quotes(self):
         def run(text):
             old = self.write("old.yaml", secret(stringData={"password": text}))
             new = self.write("new.yaml", secret(stringData={"password": text, "port": 5432}))
-            return self.outputs_of(1, "chaos", "audit", new, "--upgrade-from", old, "--checks=upgrade", "-o", "json")
+            return self.outputs_of(1, "audit", new, "--upgrade-from", old, "--only=upgrade", "-o", "json")
         self.check(run)
 
     def test_a_password_in_a_file_of_a_secret(self):
         def run(text):
             old = self.write("old.yaml", secret())
             new = self.write("new.yaml", secret(stringData={"a.ini": f"password={text[:5]}@{text[5:]}\n", "port": 1}))
-            return self.outputs_of(1, "chaos", "audit", new, "--upgrade-from", old, "--checks=upgrade")
+            return self.outputs_of(1, "audit", new, "--upgrade-from", old, "--only=upgrade")
         self.check(run, punctuation="!#$%&()*+,-./:;=?@^_|~")
 
     def test_a_value_that_is_also_in_an_invalid_field(self):
         def run(text):
             label = thing("v1", "ConfigMap", "a", metadata={"labels": {"a": text + "!"}})
             file = self.write("new.yaml", secret(data={"url": encoded(f"first line\n{text}\n")}), label)
-            return self.outputs_of(1, "chaos", "audit", file)
+            return self.outputs_of(1, "audit", file)
         self.check(run, punctuation="-_.#$%*+/?^|~")
 
     def test_the_literals_of_a_secret_that_kustomize_cannot_generate(self):
         def run(text):
             self.write("base/kustomization.yaml", {"secretGenerator": [{"name": "a", "literals": [f"a={text}", "b"]}]})
             self.write("overlay/kustomization.yaml", {"resources": ["../base"]})
-            return self.outputs_of(2, "chaos", "audit", "overlay")
+            return self.outputs_of(2, "audit", "overlay")
         self.check(run)
 
     def test_names_and_the_reports_own_words_stay(self):
@@ -150,23 +150,23 @@ class Charts(Planted):
     SECRET = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {a: {{ .Values.a | quote }} }\n"
 
     def test_a_setting_that_ends_in_a_secret_whatever_its_name(self):
-        self.check(lambda text: self.outputs_of(0, "chaos", "audit", self.chart(self.SECRET), "--checks=ready",
+        self.check(lambda text: self.outputs_of(0, "audit", self.chart(self.SECRET), "--only=ready",
                                                 "--set", f"a={text}"), punctuation="!#$%&'()*+-/:;<>?@^_`|~ é")
 
     def test_a_password_of_a_chart_that_cannot_be_rendered(self):
         def run(text):
             chart = self.chart('{{ fail (print "too weak: " .Values.license) }}')
             values = self.write("mine.yaml", {"license": text})
-            outputs = self.outputs_of(2, "chaos", "audit", chart, "--values", values)
+            outputs = self.outputs_of(2, "audit", chart, "--values", values)
             self.assertIn(text, self.linked_text(outputs["stderr"]))
             return outputs
         self.check(run)
 
     def test_a_password_that_yaml_takes_for_an_alias(self):
         unquoted = self.SECRET.replace(".Values.a | quote", ".Values.password")
-        self.check(lambda text: self.outputs_of(2, "chaos", "audit", self.chart(unquoted, f"password: '*{text}'")),
+        self.check(lambda text: self.outputs_of(2, "audit", self.chart(unquoted, f"password: '*{text}'")),
                    punctuation="-_")
-        self.check(lambda text: self.outputs_of(2, "chaos", "audit", self.chart(unquoted), "--values",
+        self.check(lambda text: self.outputs_of(2, "audit", self.chart(unquoted), "--values",
                                                 self.write("mine.yaml", f"password: *{text}")), punctuation="-_")
 
     def test_a_generated_password(self):
@@ -175,7 +175,7 @@ kind: Secret
 metadata: {name: db, labels: {a: "{{ .Values.a | sha1sum }}!"}}
 stringData: {a: "{{ .Values.a | sha1sum }}"}
 """
-        outputs = self.outputs_of(1, "chaos", "audit", self.chart(template, "a: a"))
+        outputs = self.outputs_of(1, "audit", self.chart(template, "a: a"))
         self.assertIn('"REDACTED!"', outputs["stdout"])
         self.assertNotIn("86f7e437faa5a7fce15d1ddcb9eaeaea377667b8", "".join(outputs.values()))
 
@@ -185,7 +185,7 @@ stringData: {a: "{{ .Values.a | sha1sum }}"}
         chart = self.chart(text_of([workload(), service(target="PORT")]).replace("PORT", "{{ .Values.port }}"),
                            "port: http")
         for form in "text", "json", "sarif":
-            outputs = self.outputs_of(1, "audit", chart, "--checks=ready", "--explore=0s", "-o", form, *settings)
+            outputs = self.outputs_of(1, "audit", chart, "--only=ready", "--explore=0s", "-o", form, *settings)
             self.assertEqual([name for name, text in outputs.items() if re.search("Canary|Cnry", text)], [])
         self.assertRegex(json.loads(outputs["results.json"])["command"], r" pin=PRIVATE-\w+,port=PRIVATE-\w+")
         self.write("run/results.json", outputs["results.json"])
@@ -253,7 +253,8 @@ class Commands(Planted):
 
     def test_the_address_of_a_store(self):
         self.check(lambda text: self.outputs_of(
-            2, "run", "--etcd-endpoints", f"http://root:{quote(text, safe='')}@127.0.0.1:1"), is_quoted=False)
+            2, "history", "record", "--etcd-endpoints", f"http://root:{quote(text, safe='')}@127.0.0.1:1"),
+                   is_quoted=False)
 
 
 class OnACluster(Planted):
@@ -269,7 +270,7 @@ class OnACluster(Planted):
                                    60))
         for form in FORMS:
             self.check(lambda text, form=form: self.outputs_of(
-                0, "chaos", "audit", "deploy/web", "--kubeconfig", self.cluster.kubeconfig, "--image=a", "--plan",
+                0, "chaos", "audit", "deploy/web", "--kubeconfig", self.cluster.kubeconfig, "--image=a", "--dry-run",
                 "--", "env", *form(text)), is_quoted=False)
 
     def test_the_last_words_and_the_events_of_pods_that_nobody_has_named(self):
@@ -305,7 +306,7 @@ class OnACluster(Planted):
 
     def test_the_manifest_of_a_comparison(self):
         def run(text):
-            return self.outputs_of(None, "compare", "--kubeconfig", self.cluster.kubeconfig, "--with",
+            return self.outputs_of(None, "conform", "compare", "--kubeconfig", self.cluster.kubeconfig, "--with",
                                    self.kubeconfig_with(encoded(text)), "--seeds=2", "--manifest",
                                    self.write("secret.yaml", secret(stringData={"a": text})))
         self.check(run, is_quoted=None)

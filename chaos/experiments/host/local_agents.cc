@@ -32,7 +32,7 @@ Result<LocalAgents> StartAgents(fixtures::ProcessCluster& cluster) {
     const std::string node = "node-" + std::to_string(number);
     auto agent = fixtures::ChildProcess::Start(
         "/proc/self/exe",
-        {"agent", "--node=" + node, "--kubeconfig=" + cluster.KubeconfigPath(),
+        {"chaos", "agent", "--node=" + node, "--kubeconfig=" + cluster.KubeconfigPath(),
          "--network=" + cluster.NetworkOf(number), "--journal=" + cluster.folder() + "/agent-" + node,
          "--log-level=error", "--die-with-parent"},
         {});

@@ -163,15 +163,14 @@ class ScheduleBuilder {
     Value spec = api::ParseYaml(kCronJobSpec)->With("schedule", options_.cron);
     if (!options_.time_zone.empty()) spec = spec.With("timeZone", options_.time_zone);
     const Value job = spec["jobTemplate"]["spec"];
-    Value pod =
-        job["template"]["spec"]
-            .With("serviceAccountName", name_)
-            // If the pod before was killed, its run is still to be undone.
-            .With("initContainers", Arr({Container("clean", {})}))
-            .With("containers", Arr({Container("run", {"--allow-disruptive", "--new-seed", "--output=/tmp/report",
-                                                       "/experiment/experiment.yaml"})}))
-            .With("volumes", Arr({Obj({{"name", "experiment"}, {"secret", Obj({{"secretName", name_}})}}),
-                                  Obj({{"name", "scratch"}, {"emptyDir", Value::EmptyObject()}})}));
+    Value pod = job["template"]["spec"]
+                    .With("serviceAccountName", name_)
+                    // If the pod before was killed, its run is still to be undone.
+                    .With("initContainers", Arr({Container("clean", {})}))
+                    .With("containers", Arr({Container("run", {"--allow-disruptive", "--new-seed", "--out=/tmp/report",
+                                                               "/experiment/experiment.yaml"})}))
+                    .With("volumes", Arr({Obj({{"name", "experiment"}, {"secret", Obj({{"secretName", name_}})}}),
+                                          Obj({{"name", "scratch"}, {"emptyDir", Value::EmptyObject()}})}));
     if (const auto user = ParseInt(options_.user)) pod = pod.With({"securityContext", "runAsUser"}, *user);
     if (!options_.architecture.empty()) pod = pod.With({"nodeSelector", "kubernetes.io/arch"}, options_.architecture);
     return spec.With({"jobTemplate", "spec"},

@@ -48,7 +48,7 @@ class Hunt(unittest.TestCase):
         return self.hunt(code, "--replay=own.yaml", *arguments, mutant=mutant)
 
     def test_finds_a_known_bug_of_kubernetes_which_the_bundled_one_lacks(self):
-        output = self.hunt(1, "--kubernetes=1.34.3", "--focus=daemonset", "--rounds=1", "--no-faults")
+        output = self.hunt(1, "--kubernetes=1.34.3", "--only=daemonset", "--rounds=1", "--no-faults")
         again = re.search(r"resembles daemonset-with-the-longest-name.*\n(?: {9}.*\n)*? +replay: (.*)", output)
         self.assertTrue(again, output)
         words = shlex.split(again[1])[3:]
@@ -64,7 +64,7 @@ class Hunt(unittest.TestCase):
 
     def test_the_rounds_of_a_range_of_seeds_do_not_depend_on_each_other(self):
         def states(first, count):
-            self.hunt(0, "--focus=deployment", "--skip-known", f"--seed={first}", f"--seeds={count}")
+            self.hunt(0, "--only=deployment", "--skip-known", f"--seed={first}", f"--seeds={count}")
             return set(json.loads((self.directory / "runs/hunt-kubernetes/checkpoint.json").read_text())["states"])
 
         first, second = states(1, 1), states(2, 1)
@@ -72,7 +72,7 @@ class Hunt(unittest.TestCase):
         self.assertEqual(states(1, 2), first | second)
 
     def test_a_comparison_finds_a_patch_that_no_other_oracle_objects_to(self):
-        flags = ["--focus=service", "--skip-known", "--no-faults", "--rounds=1"]
+        flags = ["--only=service", "--skip-known", "--no-faults", "--rounds=1"]
         self.hunt(0, *flags, "--compare-with=sim")
         self.hunt(0, *flags, mutant="pod-mounts-one-token")
         output = self.hunt(1, *flags, "--compare-with=sim", mutant="pod-mounts-one-token")
@@ -82,13 +82,13 @@ class Hunt(unittest.TestCase):
         self.assertIn("not reproduced", self.hunt(0, "--replay", again[1], "--compare-with=sim"))
 
     def test_a_comparison_finds_a_missing_rule_of_validation(self):
-        flags = ["--focus=samples", "--skip-known", "--no-faults", "--rounds=2", "--compare-with=sim"]
+        flags = ["--only=samples", "--skip-known", "--no-faults", "--rounds=2", "--compare-with=sim"]
         self.hunt(0, *flags)
         output = self.hunt(1, *flags, mutant="apiserver-takes-any-config-key")
         self.assertIn("POST ConfigMap, causes.data[Not valid!] is null", output)
 
     def test_derived_trials_find_a_mutant_and_say_what_they_never_sent(self):
-        flags = ["--focus=derived", "--skip-known", "--no-faults", "--rounds=1", "--seed=2"]
+        flags = ["--only=derived", "--skip-known", "--no-faults", "--rounds=1", "--seed=2"]
         self.hunt(0, *flags)
         coverage = (self.directory / "runs/hunt-kubernetes/coverage.md").read_text()
         self.assertRegex(coverage, r"\| customresourcedefinitions \| create")
@@ -109,21 +109,21 @@ class Hunt(unittest.TestCase):
         self.assertIn("models cannot be used with", self.hunt(2, "--only=models", "--compare-with=sim"))
 
     def test_a_resumed_hunt_goes_on_with_the_trials_that_have_faults(self):
-        flags = ["--focus=job", "--skip-known", "--rounds=2"]
+        flags = ["--only=job", "--skip-known", "--rounds=2"]
         self.assertIn("checkpoint.json", self.hunt(2, *flags, "--resume"))
         self.assertIn(" of 2 rounds", self.hunt(0, *flags))
         self.assertRegex(self.hunt(0, *flags, "--resume"), "; [1-4] of 4 rounds had an effective fault")
-        self.assertIn('is from a hunt with "--backend sim --focus job"', self.hunt(2, "--resume"))
+        self.assertIn('is from a hunt with "--backend sim --only job"', self.hunt(2, "--resume"))
 
     def test_the_files_of_an_earlier_release_still_load(self):
         shutil.copytree(EARLIER, self.directory / "old")
         self.assertIn("not reproduced", self.hunt(0, "--replay=old/finding.yaml"))
-        output = self.hunt(1, "--focus=replicaset", "--no-faults", "--rounds=1", "--resume", "--out=old")
+        output = self.hunt(1, "--only=replicaset", "--no-faults", "--rounds=1", "--resume", "--out=old")
         self.assertIn(" of 2 rounds", output)
         self.assertIn("FAIL: 1 finding from before --resume", output)
 
     def test_an_interrupted_hunt_has_a_report_but_no_verdict(self):
-        command = [program, "hunt", "kubernetes", "--focus=pod", "--skip-known", "--rounds=1000", "--out=out"]
+        command = [program, "hunt", "kubernetes", "--only=pod", "--skip-known", "--rounds=1000", "--out=out"]
         with subprocess.Popen(command, cwd=self.directory, stdout=subprocess.PIPE, text=True) as process:
             while process.poll() is None and not (self.directory / "out/checkpoint.json").exists():
                 time.sleep(0.05)
@@ -138,7 +138,7 @@ class Hunt(unittest.TestCase):
             self.assertIn("not reproduced", self.hunt(0, "--replay", name))
 
     def test_a_finding_is_tolerated_by_its_suggested_entry_and_by_a_baseline(self):
-        flags = ["--focus=replicaset", "--no-faults", "--rounds=1"]
+        flags = ["--only=replicaset", "--no-faults", "--rounds=1"]
         mutant = "replicaset-makes-one-pod"
         self.hunt(1, *flags, "--out=first", mutant=mutant)
         findings = json.loads((self.directory / "first/results.json").read_text())["findings"]
@@ -152,7 +152,7 @@ class Hunt(unittest.TestCase):
         flags = ["--replay", "dependent-of-a-replaced-owner-is-kept"]
         self.hunt(0, *flags)
         self.hunt(1, *flags, mutant="informer-takes-a-namesake-for-the-object")
-        output = self.hunt(1, "--focus=deployment", "--skip-known", "--no-faults", "--rounds=2",
+        output = self.hunt(1, "--only=deployment", "--skip-known", "--no-faults", "--rounds=2",
                            mutant="deployment-ignores-max-surge")
         self.assertRegex(output, r"\[invariant\]\n +at surge of Deployment\n +not in the track record")
 
@@ -355,7 +355,7 @@ class Hunt(unittest.TestCase):
         self.assertIn("an object has a timer", replay(4, *restart, mutant="endpointslice-trusts-others", resync=True))
 
     def test_a_suspicion_is_not_lost_if_its_examination_is_interrupted(self):
-        command = [program, "--mutant", "replicaset-makes-one-pod", "hunt", "kubernetes", "--focus=replicaset",
+        command = [program, "--mutant", "replicaset-makes-one-pod", "hunt", "kubernetes", "--only=replicaset",
                    "--no-faults", "--rounds=1", "--out=out"]
         with subprocess.Popen(command, cwd=self.directory, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               text=True) as process:
@@ -369,9 +369,9 @@ class Hunt(unittest.TestCase):
 
     def test_the_verdict_names_a_scenario_on_which_no_controller_acted(self):
         flags = ["--skip-known", "--no-faults", "--rounds=1"]
-        self.assertIn("a controller acted for deployment", self.hunt(0, "--focus=cronjob,deployment", *flags))
-        self.assertNotIn("a controller acted for", self.hunt(0, "--focus=cronjob", *flags))
-        self.assertIn("a controller acted for attachments", self.hunt(0, "--focus=job,attachments", *flags))
+        self.assertIn("a controller acted for deployment", self.hunt(0, "--only=cronjob,deployment", *flags))
+        self.assertNotIn("a controller acted for", self.hunt(0, "--only=cronjob", *flags))
+        self.assertIn("a controller acted for attachments", self.hunt(0, "--only=job,attachments", *flags))
 
     def test_lists_every_known_finding(self):
         listed = re.findall(r"^  (\S+)", self.hunt(0, "--list"), re.MULTILINE)
@@ -388,7 +388,7 @@ class Hunt(unittest.TestCase):
                                 ("signature: refused", "signature: odd", "signature: expected")):
             (self.directory / "wrong.yaml").write_text(text.replace(old, new))
             self.assertIn(words, self.hunt(2, "--replay=wrong.yaml"))
-        for arguments, words in ((["--focus=jbo"], "expected one of"), (["--replay=missing"], "--list"),
+        for arguments, words in ((["--only=jbo"], "expected one of"), (["--replay=missing"], "--list"),
                                  (["--kubernetes="], "--kubernetes must not be empty"),
                                  (["--kubernetes=1.30,1.32"], "--replay"),
                                  (["--kubernetes=1.34.3", "--backend=sim"], "--backend process"),

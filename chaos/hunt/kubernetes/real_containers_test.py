@@ -20,7 +20,7 @@ class RealContainers(unittest.TestCase):
     def test_a_stock_kubelet_runs_the_pods_of_a_round(self):
         with tempfile.TemporaryDirectory(prefix="kp-hunt-") as directory:
             done = subprocess.run([program, "hunt", "kubernetes", "--kubernetes", release, "--real-containers",
-                                   "--focus=pod", "--rounds=1", "--no-faults", "--skip-known", "--out", directory],
+                                   "--only=pod", "--rounds=1", "--no-faults", "--skip-known", "--out", directory],
                                   text=True, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
             if done.returncode == 3 and "needs root" in done.stdout:
                 self.skipTest("not run: " + done.stdout)

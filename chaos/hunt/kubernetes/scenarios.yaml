@@ -4,7 +4,7 @@
 # The other keys are for the trials that combine the features of features.yaml:
 #   onlyFeatures   The scenario has no other trials.
 #   weight         How often it is drawn, by default 1. `clockWeight` is the same for steps by the clock, by default 0.
-#   clockScenario  Its controller acts only by the clock. If --focus names it, that scenario adds rounds by the clock.
+#   clockScenario  Its controller acts only by the clock. If --only names it, that scenario adds rounds by the clock.
 #   ordered        The objects are created in their order.
 #   steps          Steps that make sense only in this scenario. Those in a list follow each other.
 #   otherObjects   The probability with which each object after the first is created, by default 1.

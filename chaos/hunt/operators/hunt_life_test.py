@@ -86,8 +86,8 @@ class HuntLife(unittest.TestCase):
         said = self.hunt(1, "once", "--only=delete-object")
         self.assertIn("configmaps default/settings is not created again after it was deleted", said)
         shutil.copytree(self.project / "out/findings", self.project / "test")
-        self.assertRegex(self.kubeproof(1, "replay", "test", "--", *operator("once")), r"FAIL: 0 of \d")
-        said = self.kubeproof(0, "replay", "test", "--out", "fixed", "--", *operator("sound"))
+        self.assertRegex(self.kubeproof(1, "report", "replay", "test", "--", *operator("once")), r"FAIL: 0 of \d")
+        said = self.kubeproof(0, "report", "replay", "test", "--out", "fixed", "--", *operator("sound"))
         self.assertRegex(said, r"PASS: (\d) of \1")
         self.assertTrue(list(self.project.glob("fixed/*/results.json")))
         [entry] = [each["patch"] for each in self.stored("results.json")["findings"] if each["rule"] == "not-recreated"]
@@ -161,8 +161,8 @@ class HuntLife(unittest.TestCase):
                               ("--plan=crash@1.1,fail-job@1", "cannot be combined")]:
             with self.subTest(flag):
                 self.assertIn(message, self.hunt(2, "sound", SAMPLE, flag))
-        self.assertIn("expected a finding", self.kubeproof(2, "replay", "config", "--", "true"))
-        self.assertIn("no such file", self.kubeproof(2, "replay", "nowhere", "--", "true"))
+        self.assertIn("expected a finding", self.kubeproof(2, "report", "replay", "config", "--", "true"))
+        self.assertIn("no such file", self.kubeproof(2, "report", "replay", "nowhere", "--", "true"))
 
 
 if __name__ == "__main__":

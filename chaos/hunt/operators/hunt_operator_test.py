@@ -14,7 +14,7 @@ import unittest
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SAMPLES = os.path.join(HERE, "samples")
-FINDS = ("--seconds=60", "--patience=6s")  # a finding takes all the patience, three times
+FINDS = ("--duration=60s", "--patience=6s")  # a finding takes all the patience, three times
 program = ""
 
 
@@ -116,7 +116,7 @@ class HuntOperator(unittest.TestCase):
         self.assertIn("accepted: WHY", said)
 
     def test_nothing_is_found_where_nothing_is_wrong(self):
-        code, said = self.hunt("sound", "--seconds=60")
+        code, said = self.hunt("sound", "--duration=60s")
         self.assertEqual(code, 0, said)
         self.assertIn("0 findings", said)
 

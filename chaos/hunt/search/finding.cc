@@ -34,7 +34,7 @@ std::string ReplayCommand(const Replay& replay) {
   for (auto word = replay.arguments.begin(); word != foreign; ++word) {
     const std::string flag = word->substr(0, word->find('='));
     if (flag == "--resume") continue;
-    if (flag != "--out" && flag != "--output" && std::ranges::count(replay.without, flag) == 0) {
+    if (flag != "--out" && std::ranges::count(replay.without, flag) == 0) {
       words.push_back(*word);
     } else if (flag == *word && word + 1 != foreign) {
       ++word;  // its value

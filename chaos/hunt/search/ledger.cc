@@ -4,6 +4,7 @@
 
 #include "reference/api/codecs/json.h"
 #include "reports/finding_value.h"
+#include "reports/stored_commands.h"
 
 namespace kp::search {
 namespace {
@@ -82,7 +83,7 @@ Result<Ledger> ParseLedger(std::string_view json, Migration migration) {
   if (!(*value)["trials"].is_array() || !(*value)["findings"].is_array()) {
     return Malformed("expected lists of trials and findings");
   }
-  Ledger ledger{(*value)["options"].str()};
+  Ledger ledger{reports::WithCurrentNames((*value)["options"].AsString())};
   for (const Value& trial : (*value)["trials"].items()) {
     const auto* end = std::ranges::find(kEndNames, trial["end"].AsString());
     const int64_t milliseconds = trial["milliseconds"].AsInt(-1);
@@ -93,7 +94,8 @@ Result<Ledger> ParseLedger(std::string_view json, Migration migration) {
                              std::chrono::milliseconds(milliseconds), reports::FindingsFromValue(trial["repeated"])});
   }
   for (const Value& stored : (*value)["findings"].items()) {
-    ledger.findings.push_back({stored["id"].str(), ProblemsOf(stored, migration), stored["replay"].str()});
+    ledger.findings.push_back(
+        {stored["id"].str(), ProblemsOf(stored, migration), reports::WithCurrentNames(stored["replay"].AsString())});
     for (const Value& line : stored["story"].items()) ledger.findings.back().story.push_back(line.str());
   }
   return ledger;

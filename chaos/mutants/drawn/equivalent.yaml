@@ -1,4 +1,4 @@
-# Changes that `kubeproof mutants --generate` does not draw: nobody can notice them, for the reason given.
+# Changes that `kubeproof tool mutants --generate` does not draw: nobody can notice them, for the reason given.
 
 - in: reference/store/messages/codec_encode.cc
   replace: out.Reserve(64);

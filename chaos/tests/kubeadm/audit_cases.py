@@ -101,7 +101,7 @@ def deployed(cluster: Cluster, workload: Workload) -> Iterator[str]:
 
 def run_audit(cluster: Cluster, namespace: str, expected: dict[str, str], flags: tuple[str, ...]) -> Json:
     done = cluster.kubeproof("chaos", "audit", "deployment/web", "-n", namespace, "--allow-disruptive",
-                             "--checks", ",".join(expected), "--duration=15s", "--output", namespace, *flags)
+                             "--only", ",".join(expected), "--duration=15s", "--out", namespace, *flags)
     assert done.returncode == (0 if set(expected.values()) <= {"pass", "not-applicable"} else 1), done.stdout
     result: Json = json.loads((cluster.scratch / namespace / "audit.json").read_text())
     found = {check["name"]: ",".join(cause["id"] for cause in check["causes"]) or check["outcome"]
@@ -159,10 +159,10 @@ def as_namespace_admin(cluster: Cluster) -> None:
         def chaos(*words: str) -> str:
             return output_of(*cluster.client(cluster.program, "chaos", *words, "--kubeconfig", kubeconfig))
 
-        chaos("init", "deployment/web", "--output", first)
+        chaos("init", "deployment/web", "--out", first)
         for words in (["run", first], ["run", "pod-loss", "--target=deployment/web"],
-                      ["audit", "deployment/web", "--checks=pod-loss", "--image=kubeproof:1"]):
-            said = chaos(*words, "--allow-disruptive", "--verbose", f"--output={cluster.scratch / namespace}")
+                      ["audit", "deployment/web", "--only=pod-loss", "--image=kubeproof:1"]):
+            said = chaos(*words, "--allow-disruptive", "--verbose", f"--out={cluster.scratch / namespace}")
             assert "delete-pods web-" in said and "\nPASS: " in said, said
 
 
@@ -172,7 +172,7 @@ def single_stateful_pod(cluster: Cluster) -> None:
         cluster.apply(namespace, {**Workload(replicas=1).objects()[0], "kind": "StatefulSet"})
         cluster.kubectl("rollout", "status", "statefulset/web", "-n", namespace, "--timeout=180s")
         first = f"{namespace}.yaml"
-        cluster.kubeproof("chaos", "init", "statefulset/web", "-n", namespace, "--output", first)
+        cluster.kubeproof("chaos", "init", "statefulset/web", "-n", namespace, "--out", first)
         for words in [first], ["pod-loss", "--target=statefulset/web"]:
             done = cluster.kubeproof("chaos", "run", *words, "-n", namespace, "--allow-disruptive", "--allow-data-loss")
             assert done.returncode == 1 and "\nFAIL: a pod is available" in done.stdout, done.stdout

@@ -190,7 +190,7 @@ def check_killed_agent(by_ptrace: str, cluster: Cluster) -> None:
     with several_faults(stage, by_ptrace) as (run, _):
         kill_at_once([pid for pid in stage.victim.processes_of_node() if "\0agent\0" in read_process(pid, "cmdline")])
         run.expect_exit(4)
-    wait_until("the agents are ready", lambda: cluster.kubeproof("agent", "status").returncode == 0)
+    wait_until("the agents are ready", lambda: cluster.kubeproof("chaos", "agent", "status").returncode == 0)
 
 
 def check_traced_clock(cluster: Cluster) -> None:

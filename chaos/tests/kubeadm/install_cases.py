@@ -7,23 +7,26 @@ from shared_cluster import Case, Cluster, wait_until
 
 def agents(cluster: Cluster) -> None:
     try:
-        removed = cluster.kubeproof("agent", "uninstall")
+        removed = cluster.kubeproof("chaos", "agent", "uninstall")
         assert removed.returncode == 0, removed.stdout
         assert "kubeproof-agents" not in cluster.kubectl("get", "namespaces")
-        unloaded = cluster.kubeproof("agent", "install", "--image=unloaded:1", "--archive=unloaded.tar", "--timeout=1s")
+        unloaded = cluster.kubeproof("chaos", "agent", "install", "--image=unloaded:1", "--archive=unloaded.tar",
+                                     "--timeout=1s")
         assert unloaded.returncode == 3, unloaded.stdout
         wait_until("the status has the reason",
-                   lambda: "node-1: not ready: ErrImageNeverPull" in cluster.kubeproof("agent", "status").stdout)
+                   lambda: "node-1: not ready: ErrImageNeverPull" in cluster.kubeproof("chaos", "agent",
+                                                                                       "status").stdout)
     finally:
         cluster.install_agents()
-    status = cluster.kubeproof("agent", "status")
+    status = cluster.kubeproof("chaos", "agent", "status")
     assert status.returncode == 0 and status.stdout.count(": ready, supports all faults") == 3, status.stdout
 
 
 def hopeless_agents(cluster: Cluster) -> None:
     """The timeout is far longer than the time that the command is given."""
     def install(image: str, exit_code: int, evidence: str) -> None:
-        done = cluster.kubeproof("agent", "install", "--build=false", f"--image={image}", "--timeout=1h", timeout_s=90)
+        done = cluster.kubeproof("chaos", "agent", "install", "--build=false", f"--image={image}", "--timeout=1h",
+                                 timeout_s=90)
         assert done.returncode == exit_code and evidence in done.stdout, done.stdout
 
     agents = ("-n", "kubeproof-agents")

@@ -63,7 +63,7 @@ class Team:
 @contextlib.contextmanager
 def limited_agents(cluster: Cluster) -> Iterator[Team]:
     image = cluster.get("daemonset/agent", *AGENTS)["spec"]["template"]["spec"]["containers"][0]["image"]
-    install = ("agent", "install", "--build=false", f"--image={image}")
+    install = ("chaos", "agent", "install", "--build=false", f"--image={image}")
     with cluster.namespace("own") as own, cluster.namespace("other") as other:
         cluster.apply(own, pod("web"), pod("host", hostNetwork=True))
         cluster.apply(other, pod("web"))
@@ -84,7 +84,7 @@ def limited_agents(cluster: Cluster) -> Iterator[Team]:
                 cluster.kubectl("wait", "-n", namespace, "--for=condition=Ready", "pods", "--all", "--timeout=120s")
             yield Team(member, own, other)
         finally:
-            removed = cluster.kubeproof("agent", "uninstall")
+            removed = cluster.kubeproof("chaos", "agent", "uninstall")
             restored = cluster.kubeproof(*install)
         assert removed.returncode == 0 and restored.returncode == 0, removed.stdout + restored.stdout
         assert not cluster.get("roles", "-n", own)["items"]

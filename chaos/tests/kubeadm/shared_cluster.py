@@ -89,7 +89,7 @@ class Cluster:
         return f"{FIXTURE}/cluster load {self.directory}"
 
     def install_agents(self) -> None:
-        done = self.kubeproof("agent", "install", "--image", "kubeproof:1", "--load", self.load_command())
+        done = self.kubeproof("chaos", "agent", "install", "--image", "kubeproof:1", "--load", self.load_command())
         assert done.returncode == 0, done.stdout
 
 

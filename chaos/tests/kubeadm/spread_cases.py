@@ -16,7 +16,7 @@ from harness.repository import ROOT
 from shared_cluster import FIXTURE, Case, Cluster, Json, wait_until
 
 CAMPAIGN = ("conform", "--backend=sim", "--id=config/configmap/keys-are-checked")
-HUNT = ("hunt", "kubernetes", "--backend=sim", "--focus=replicaset", "--no-faults", "--seeds=4")
+HUNT = ("hunt", "kubernetes", "--backend=sim", "--only=replicaset", "--no-faults", "--seeds=4")
 
 
 @contextlib.contextmanager

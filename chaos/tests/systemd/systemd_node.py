@@ -53,7 +53,7 @@ containerd.runtimes.runc.options.SystemdCgroup = true
 }
 # The agent's pod injects each fault that it reads from one FIFO, until the writer of another one closes it.
 INJECT = """cd /test; : > ready; while read -r fault < fault; do
-  ./kubeproof agent inject --journal /journal --fault "$fault" < hold > report 2>&1; echo $? > result
+  ./kubeproof chaos agent inject --journal /journal --fault "$fault" < hold > report 2>&1; echo $? > result
 done"""
 
 
@@ -68,7 +68,7 @@ def install(source: str | Path, target: Path) -> None:
 
 def pod_specs(kubeproof: Path) -> dict[str, Any]:
     """The agent's pod has the privileges and the volumes of the printed DaemonSet."""
-    *_, daemon_set = yaml.safe_load_all(output_of(kubeproof, "agent", "--manifest", "--image", "busybox"))
+    *_, daemon_set = yaml.safe_load_all(output_of(kubeproof, "chaos", "agent", "--manifest", "--image", "busybox"))
     agent = daemon_set["spec"]["template"]["spec"]
     del agent["serviceAccountName"]
     agent["volumes"].append({"name": "test", "hostPath": {"path": "/test"}})

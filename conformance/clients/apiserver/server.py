@@ -39,8 +39,8 @@ class Server:
         self.folder = folder
         self.processes: list[subprocess.Popen[bytes]] = []
         client, peer, self.port = free_ports(3)
-        self.start([kubeproof, "store", "--name", "default", "--data-dir", self.path("data"), "--unsafe-no-fsync",
-                    f"--listen-client-urls=http://127.0.0.1:{client}",
+        self.start([kubeproof, "tool", "component", "store", "--name", "default", "--data-dir", self.path("data"),
+                    "--unsafe-no-fsync", f"--listen-client-urls=http://127.0.0.1:{client}",
                     f"--advertise-client-urls=http://127.0.0.1:{client}",
                     f"--listen-peer-urls=http://127.0.0.1:{peer}"])
         subprocess.run(["openssl", "ecparam", "-genkey", "-noout", "-name", "prime256v1", "-out", self.path("key")],

@@ -1,5 +1,5 @@
 # What our ConfigMaps answer otherwise than a custom kind of Kubernetes' own machinery, and why.
-# Read by `kubeproof compare --known`, whose first server is ours.
+# Read by `kubeproof conform compare --known`, whose first server is ours.
 
 - request: "PATCH *"
   at: body.message

@@ -1,5 +1,5 @@
 #!/usr/bin/env -S sh -c 'exec "${0%/*}/../../../.ci/python" "$0" "$@"'
-"""`kubeproof compare` with Kubernetes' own API machinery as the judge: our ConfigMaps beside a custom kind of main.go.
+"""`conform compare` with Kubernetes' own API machinery as the judge: our ConfigMaps beside a custom kind of main.go.
 
     machinery_test.py --kubeproof PROGRAM [--build] [--seed N] [--seeds N] [--jobs N]
 
@@ -54,15 +54,15 @@ class Servers:
 
     def __enter__(self):
         client, peer = (f"http://127.0.0.1:{free_port()}" for _ in range(2))
-        self.start("store", [self.kubeproof, "store", "--name", "default", "--data-dir", self.path("data"),
-                             "--listen-client-urls", client, "--advertise-client-urls", client,
+        self.start("store", [self.kubeproof, "tool", "component", "store", "--name", "default", "--data-dir",
+                             self.path("data"), "--listen-client-urls", client, "--advertise-client-urls", client,
                              "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
                              "--initial-cluster", f"default={peer}"])
         self.start("machinery", [self.program, client, self.path("theirs")])
         subprocess.run(["openssl", "genrsa", "-out", self.path("key"), "2048"], check=True, capture_output=True)
         reader, writer = os.pipe()
-        self.start("apiserver", [self.kubeproof, "apiserver", "--etcd-servers", client, "--ready-fd", str(writer),
-                                 "--bind-address", "127.0.0.1", "--secure-port", "0",
+        self.start("apiserver", [self.kubeproof, "tool", "component", "apiserver", "--etcd-servers", client,
+                                 "--ready-fd", str(writer), "--bind-address", "127.0.0.1", "--secure-port", "0",
                                  "--authorization-mode", "AlwaysAllow", "--service-account-issuer", "https://x",
                                  "--service-account-signing-key-file", self.path("key")], pass_fds=[writer])
         os.close(writer)
@@ -107,7 +107,8 @@ def compare(servers, options):
     for job in range(jobs):
         seeds = options.seeds // jobs + (job < options.seeds % jobs)
         comparisons.append(subprocess.Popen(
-            [options.kubeproof, "compare", "--kubeconfig", servers.path("ours"), "--with", servers.path("theirs"),
+            [options.kubeproof, "conform", "compare", "--kubeconfig", servers.path("ours"), "--with",
+             servers.path("theirs"),
              "--kind", "configmaps=configmaps.example.com", "--known", os.path.join(HERE, "known.yaml"),
              "--seed", str(seed), "--seeds", str(seeds)],
             stdout=subprocess.PIPE, text=True, preexec_fn=die_with_parent))

@@ -67,7 +67,7 @@ class Federation(unittest.TestCase):
 
     def start_controller(self) -> None:
         self.controller = subprocess.Popen(
-            [program, "federation", "--kubeconfig", self.east.kubeconfig, "--sync-period=200ms",
+            [program, "tool", "component", "federation", "--kubeconfig", self.east.kubeconfig, "--sync-period=200ms",
              f"--member=east={self.east.kubeconfig}", f"--member=west={self.folder}/west/admin.kubeconfig"],
             preexec_fn=die_with_parent)
         self.addCleanup(self.controller.wait)
@@ -143,7 +143,8 @@ class Federation(unittest.TestCase):
     def test_a_member_is_a_context_or_a_file(self) -> None:
         for member, complaint in (("nowhere", "--member nowhere: "), ("a=/nonexistent", "--member a: "),
                                   ("kubeproof,kubeproof", "needs a unique name")):
-            done = subprocess.run([program, "federation", "--kubeconfig", self.east.kubeconfig, "--member", member],
+            done = subprocess.run([program, "tool", "component", "federation", "--kubeconfig", self.east.kubeconfig,
+                                   "--member", member],
                                   text=True, capture_output=True, check=False, timeout=60)
             self.assertEqual(done.returncode, 2)
             self.assertIn(complaint, done.stderr)

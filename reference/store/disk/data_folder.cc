@@ -39,8 +39,8 @@ Result<std::string> FindLogDirectory(runtime::Disk& disk, const std::string& dir
   const std::string etcd_data = directory + "/member/snap/db";
   if (!noted && !*here && disk.Exists(etcd_data)) {
     return Status(Code::kFailedPrecondition,
-                  "data-dir " + directory + " holds the data of an etcd; `kubeproof store restore " + etcd_data +
-                      " --skip-hash-check --data-dir NEW` makes a folder of it that this store can use");
+                  "data-dir " + directory + " holds the data of an etcd; `kubeproof tool component store restore " +
+                      etcd_data + " --skip-hash-check --data-dir NEW` makes a folder of it that this store can use");
   }
   if (!noted && !*here) return wanted.empty() ? directory : wanted;
   Result<std::string> known = noted ? disk.ReadAll(note) : Result<std::string>(directory);

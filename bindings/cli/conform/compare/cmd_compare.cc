@@ -1,4 +1,4 @@
-// kubeproof compare: the same requests to two API servers, and what they answer differently.
+// kubeproof conform compare: the same requests to two API servers, and what they answer differently.
 #include <unistd.h>
 
 #include <csignal>
@@ -53,9 +53,9 @@ class CompareRun {
         },
         {SIGTERM, SIGINT, SIGHUP});
     Result<CompareInputs> inputs = ReadCompareInputs(env_.disk(), options_, env_.Wall());
-    if (!inputs.ok()) return Complain("compare", inputs.status().message(), kUsage);
+    if (!inputs.ok()) return Complain("conform compare", inputs.status().message(), kUsage);
     inputs_ = *std::move(inputs);
-    if (Status status = Connect(); !status.ok()) return Complain("compare", status.message(), kEnvironment);
+    if (Status status = Connect(); !status.ok()) return Complain("conform compare", status.message(), kEnvironment);
     return options_.fields ? CompareFields() : CompareSequences();
   }
 
@@ -97,14 +97,14 @@ class CompareRun {
     } else if ((compared || sweep.broken.empty()) && !is_field_unknown) {
       std::fputs(ShowFieldReport(report).c_str(), stdout);
     }
-    for (const std::string& left : sweep.left) Complain("compare", left, kEnvironment);
+    for (const std::string& left : sweep.left) Complain("conform compare", left, kEnvironment);
     if (sweep.left.empty() && sweep.broken.empty()) AwaitNamespaces();
     if (is_field_unknown) {
-      return Complain("compare",
+      return Complain("conform compare",
                       "--field: " + Quote(options_.field) + " matches no field in the selected objects and phases",
                       kUsage);
     }
-    if (!has_ended && !compared) return Complain("compare", "nothing could be compared", kEnvironment);
+    if (!has_ended && !compared) return Complain("conform compare", "nothing could be compared", kEnvironment);
     comparison_.versions = report.versions;
     return Finish("fields", ClaimOf(report, options), sweep.broken, ToValue(report));
   }
@@ -115,7 +115,7 @@ class CompareRun {
     const SequencePlan plan{.sequences = is_chosen ? 1 : options_.seeds, .is_chosen = is_chosen};
     requests::Tally tally;
     if (interrupted_) return Finish("sequences", ClaimOf(tally, plan), "", Value::EmptyObject());
-    if (!subjects.ok()) return Complain("compare", subjects.status().message(), kEnvironment);
+    if (!subjects.ok()) return Complain("conform compare", subjects.status().message(), kEnvironment);
     comparison_ = {{servers_->Name(0), servers_->Name(1)}, VersionsOf(*servers_), *subjects};
     requests::Player player(*servers_, *subjects, inputs_.known);
     if (Status begun = player.Begin(); begun.ok()) {
@@ -136,7 +136,8 @@ class CompareRun {
 
   // `broken` says why a server could not be compared to the end. A difference outranks that.
   int Finish(const std::string& mode, reports::Claim claim, const std::string& broken, const Value& details) {
-    if (!broken.empty() && !interrupted_ && run_.findings.empty()) return Complain("compare", broken, kEnvironment);
+    if (!broken.empty() && !interrupted_ && run_.findings.empty())
+      return Complain("conform compare", broken, kEnvironment);
     if (interrupted_) {
       run_.aborted = "interrupted";
       claim.Doubt("the run ended early: interrupted");
@@ -157,7 +158,7 @@ class CompareRun {
     }
     run_.results.back().message.clear();
     reports::Settle(run_.results.back(), refuted);
-    return Conclude("compare", std::move(run_),
+    return Conclude("conform compare", std::move(run_),
                     {.directory = options_.out,
                      .own = {.fields = api::ToJson(api::Obj({{"comparison", details}}))},
                      .on_stderr = options_.output == "json"});
@@ -173,7 +174,7 @@ class CompareRun {
     interrupted_ = was_interrupted;
     for (size_t side : {0, 1}) {
       if (left[side].empty()) continue;
-      Complain("compare",
+      Complain("conform compare",
                "warning: namespace " + kept[side] + " is left on " + servers_->Name(side) + ": " + left[side],
                kEnvironment);
     }
@@ -238,7 +239,7 @@ class CompareRun {
 
   void TellWhatIsLeft(size_t side, const std::string& why) const {
     if (why.empty()) return;
-    Complain("compare",
+    Complain("conform compare",
              "namespace " + namespaces_[side] + " may be left on " + servers_->Name(side) + ": " + why +
                  "; `kubectl delete namespace -l " + std::string(requests::kComparisonLabel) + "` removes it",
              kEnvironment);
@@ -258,7 +259,7 @@ class CompareRun {
 int ShowComparison(const CompareOptions& options) {
   runtime::posix::PosixEnv env({.name = "compare"});
   const Result<CompareInputs> inputs = ReadCompareInputs(env.disk(), options, env.Wall());
-  if (!inputs.ok()) return Complain("compare", inputs.status().message(), kUsage);
+  if (!inputs.ok()) return Complain("conform compare", inputs.status().message(), kUsage);
   const auto server = [&](size_t side) {
     return options.kubeconfigs[side] + (options.contexts[side].empty() ? "" : " (" + options.contexts[side] + ")");
   };
@@ -282,11 +283,11 @@ int ShowComparison(const CompareOptions& options) {
 
 int RunCompare(int argc, char** argv) {
   Result<CompareOptions> options = ParseCompareOptions(argc, argv);
-  if (!options.ok()) return Complain("compare", options.status().message(), kUsage);
+  if (!options.ok()) return Complain("conform compare", options.status().message(), kUsage);
   if (options->dry_run) return ShowComparison(*options);
-  reports::RunRecord run = BeginRun({argv, argv + argc});
+  reports::RunRecord run = BeginRun(CommandWords("conform compare", argc, argv));
   const auto clusters = StartReleases(*options);
-  if (!clusters.ok()) return Complain("compare", clusters.status().message(), kEnvironment);
+  if (!clusters.ok()) return Complain("conform compare", clusters.status().message(), kEnvironment);
   return CompareRun(*options, std::move(run)).Run();
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""`kubeproof compare` as people use it: two clusters of `kubeproof up`, one of them with a deliberate bug where the
-build has some, one cluster behind both kubeconfigs, servers that do not answer or refuse, Ctrl-C and a kill."""
+"""`kubeproof conform compare` as people use it: two clusters of `kubeproof up`, one of them with a deliberate bug
+where the build has some, one cluster behind both kubeconfigs, servers that do not answer or refuse, Ctrl-C and a kill.
+"""
 
 import json
 import os
@@ -67,7 +68,7 @@ class Pair(unittest.TestCase):
     def compare(self, first, second, *flags):
         """Its exit code and what it printed on either stream, without the progress lines of a slow run. The closing
         lines are left out too, and the last of them is in `self.verdict`."""
-        run = subprocess.run([self.program, "compare", "--kubeconfig", first, "--with", second, *flags],
+        run = subprocess.run([self.program, "conform", "compare", "--kubeconfig", first, "--with", second, *flags],
                              capture_output=True, text=True, timeout=120, check=False, cwd=self.folder.name)
         closing = re.compile(r"(?m)(?:^\n(?:  limit .*\n)+\n)?^report: .*\n((?:PASS|FAIL|NO VERDICT): .*)\n\Z")
         found = closing.search(run.stderr if "json" in flags else run.stdout)
@@ -173,7 +174,7 @@ class EqualClusters(Pair):
     def start(self):
         """A comparison that has made its namespaces, and goes on."""
         process = subprocess.Popen(
-            [self.program, "compare", "--kubeconfig", self.first, "--with", self.second, "--seeds=1000000"],
+            [self.program, "conform", "compare", "--kubeconfig", self.first, "--with", self.second, "--seeds=1000000"],
             stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, preexec_fn=die_with_parent,
             cwd=self.folder.name)
         self.assertTrue(wait_until(lambda: Api(self.first).namespaces() and Api(self.second).namespaces(), 30))

@@ -1,4 +1,4 @@
-// The claim that two API servers answer alike, for each mode of `kubeproof compare`.
+// The claim that two API servers answer alike, for each mode of `kubeproof conform compare`.
 #pragma once
 
 #include <cstdint>

@@ -119,7 +119,8 @@ std::string Flag(std::string_view flag, const std::string& value) {
 }
 
 std::string CommandWithServers(const CompareOptions& options) {
-  return "kubeproof compare" + Flag(options.starts_releases ? "kubernetes" : "kubeconfig", options.kubeconfigs[0]) +
+  return "kubeproof conform compare" +
+         Flag(options.starts_releases ? "kubernetes" : "kubeconfig", options.kubeconfigs[0]) +
          Flag("context", options.contexts[0]) + Flag("with", options.kubeconfigs[1]) +
          Flag("with-context", options.contexts[1]);
 }
@@ -144,7 +145,7 @@ std::string AboutFile(const std::string& file, const Status& status) {
 
 Result<CompareOptions> ParseCompareOptions(int argc, char** argv) {
   CompareOptions options;
-  Flags parser("compare");
+  Flags parser("conform compare");
   parser.Text("out", &options.out);
   parser.Text("o", &options.output);
   parser.Text("kubeconfig", &options.kubeconfigs[0]);

@@ -1,4 +1,4 @@
-// The flags of `kubeproof compare`, and the files that they name.
+// The flags of `kubeproof conform compare`, and the files that they name.
 #pragma once
 
 #include <string>

@@ -1,7 +1,7 @@
 #!/usr/bin/env -S sh -c 'exec "${0%/*}/../../../../.ci/python" "$0" "$@"'
 """Makes vocabulary.json from the requests that the catalogue's tests send.
 
-    kubeproof behaviours --requests | chaos/hunt/kubernetes/derived/distill.py \\
+    kubeproof conform list --requests | chaos/hunt/kubernetes/derived/distill.py \\
         > chaos/hunt/kubernetes/derived/vocabulary.json
 
 For each kind, the result has its `objects` in a plain form, the `features` that tests add to them as JSON merge

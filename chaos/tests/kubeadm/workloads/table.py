@@ -45,7 +45,7 @@ def at_capacity(probed_path: str) -> list[Json]:
 
 
 def fragile(objects: list[Json], causes: dict[str, str], flags: str = "") -> Trial:
-    return Trial(objects, fails(causes), f"--checks={','.join(causes)} {flags}")
+    return Trial(objects, fails(causes), f"--only={','.join(causes)} {flags}")
 
 
 SOUND = {
@@ -70,15 +70,15 @@ SOUND = {
         passes()),
     "keepalive-sound": Trial([*web(server("--work-time=1s")), client()], passes()),
     "sidecar-native-sound": Trial(behind_native_sidecar({"httpGet": http_get("/drain", PROXY_PORT)}), passes()),
-    "peak-sound": Trial(at_capacity("/ready"), passes("peak-traffic", of_pods=()), f"--checks=peak-traffic {PEAK}"),
+    "peak-sound": Trial(at_capacity("/ready"), passes("peak-traffic", of_pods=()), f"--only=peak-traffic {PEAK}"),
     # Requests fail when the backend is slow, but they also fail without it.
     "required-sound": Trial(
         [*web(server(f"{CALLS_BACKEND} --pooled --patience=400ms")), *BACKEND, client()],
-        passes("slow-dependency", of_pods=()), "--checks=dependency-down,slow-dependency"),
+        passes("slow-dependency", of_pods=()), "--only=dependency-down,slow-dependency"),
     "api-client-sound": Trial(
         [*web(server("--dependency=https://kubernetes.default.svc/livez --pooled --fallback")), client()],
         passes("dependency-down", "dependency-failover", of_pods=()),
-        "--checks=dependency-down,dependency-outage,dependency-failover"),
+        "--only=dependency-down,dependency-outage,dependency-failover"),
     "headless": Trial([*web(server(), cluster_ip="None"), client()], passes()),
     "root-404": Trial([*web(server("--root=missing")), client(f"http://web:{PORT}/orders")], passes()),
     "root-401": Trial([*web(server("--root=token", env=[TOKEN])), TOKEN_SECRET, client(env=[TOKEN])], passes(),
@@ -94,7 +94,7 @@ FRAGILE = {
     # The new pods are unready during the fault, but no probe is to blame.
     "hpa-dependency": Trial(
         [*web(server(f"--start-time=5s {CALLS_BACKEND}")), autoscaler(2), *BACKEND, client()],
-        fails({"slow-dependency": "waits-for-dependency"}), "--checks=slow-dependency --duration=30s",
+        fails({"slow-dependency": "waits-for-dependency"}), "--only=slow-dependency --duration=30s",
         during=steps.autoscale_to(4)),
     # In these two, requests do without the dependency, but the liveness probe does not.
     "liveness": fragile(
@@ -125,7 +125,7 @@ FRAGILE = {
     "stuck-rollout": fragile(web(server(), affinity=one_per_node_of_two()), {"rollout": "rollout-has-no-room"}),
     # The jobs that it loses were submitted before the fault.
     "worker-fragile": Trial(
-        workers("--abrupt"), fails({"pod-loss": "exits-during-work"}), "--checks=pod-loss --request-timeout=5s",
+        workers("--abrupt"), fails({"pod-loss": "exits-during-work"}), "--only=pod-loss --request-timeout=5s",
         target="deployment/worker", command=(*SUBMIT, "--wait")),
 }
 
@@ -166,7 +166,7 @@ OF_STATES = {
         [workload("StatefulSet", "web", 2, {"containers": [server("--start-time=3s")]}), budget("web"), client(),
          resource("v1", "Service", "web", selector={"statefulset.kubernetes.io/pod-name": "web-1"},
                   ports=[{"port": PORT}])],
-        fails({"pod-loss": "slow-failover"}), "--checks=pod-loss --allow-data-loss", target="statefulset/web"),
+        fails({"pod-loss": "slow-failover"}), "--only=pod-loss --allow-data-loss", target="statefulset/web"),
     "ready-too-early": fragile([*web(server("--warm-time=6s", readinessProbe=probe(httpGet=http_get("/dependency")))),
                                 client()], {"pod-loss": "ready-too-early"}),
 }
@@ -174,28 +174,28 @@ OF_STATES = {
 WITH_DATA = {
     "redis-data-loss": Trial(
         replicated_redis(), fails({"rollout": "data-in-emptydir"}),
-        "--checks=rollout --allow-data-loss --recover-within=60s",
+        "--only=rollout --allow-data-loss --recover-within=60s",
         target="statefulset/redis", command=steps.READ_KEY, before=steps.write_key, after=steps.key_is_lost),
     "redis-refused": Trial(
         replicated_redis(), is_refused_without("--allow-data-loss"),
         target="statefulset/redis", command=steps.READ_KEY, before=steps.write_key, after=steps.key_is_kept),
     # A second replica would be the next case.
     "postgres-single": Trial(
-        postgres(1), fails_without_a_fix({"pod-loss": "one-replica"}), "--checks=pod-loss",
+        postgres(1), fails_without_a_fix({"pod-loss": "one-replica"}), "--only=pod-loss",
         target="statefulset/db", command=steps.READ_ROW, before=steps.write_row, after=steps.row_is_kept),
     "postgres-unrelated": Trial(
         [*postgres(2, lifecycle=WAIT_BEFORE_STOP), budget("db")], has_no_verdict("without any fault"),
-        "--checks=pod-loss",
+        "--only=pod-loss",
         target="statefulset/db", command=steps.READ_ROW, before=steps.write_row, after=steps.row_is_kept),
 }
 
 # These commands succeed whatever happens to the fragile worker.
 WITH_BLIND_COMMANDS = {
     "command-does-nothing": Trial(
-        workers("--abrupt"), has_no_verdict("succeeds without a network"), f"--checks=rollout --command-image={REDIS}",
+        workers("--abrupt"), has_no_verdict("succeeds without a network"), f"--only=rollout --command-image={REDIS}",
         target="deployment/worker", command=("true",)),
     "command-does-not-wait": Trial(
-        workers("--abrupt"), has_no_verdict("did not stall"), "--checks=rollout",
+        workers("--abrupt"), has_no_verdict("did not stall"), "--only=rollout",
         target="deployment/worker", command=SUBMIT),
 }
 

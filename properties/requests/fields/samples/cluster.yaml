@@ -1,4 +1,4 @@
-# Configuration, access and extension objects for `kubeproof compare --fields`. Their rules match nothing that exists.
+# Configuration, access and extension objects for `kubeproof conform compare --fields`. Their rules match nothing that exists.
 apiVersion: v1
 kind: ConfigMap
 metadata:

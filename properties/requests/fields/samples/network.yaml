@@ -1,4 +1,4 @@
-# Networking objects for `kubeproof compare --fields`. Addresses are from the ranges reserved for documentation.
+# Networking objects for `kubeproof conform compare --fields`. Addresses are from the ranges reserved for documentation.
 apiVersion: v1
 kind: Service
 metadata: {name: web}

@@ -1,4 +1,4 @@
-# Pods for `kubeproof compare --fields`. No scheduler serves them, so they never run.
+# Pods for `kubeproof conform compare --fields`. No scheduler serves them, so they never run.
 apiVersion: v1
 kind: Pod
 metadata: {name: web, labels: {app: web}, annotations: {example.test/note: text}}

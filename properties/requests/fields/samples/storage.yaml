@@ -1,4 +1,4 @@
-# Storage and device objects for `kubeproof compare --fields`. No driver serves them.
+# Storage and device objects for `kubeproof conform compare --fields`. No driver serves them.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: claim}

@@ -1,4 +1,4 @@
-# Workloads for `kubeproof compare --fields`. The pods of those named "refused" lack their ServiceAccount.
+# Workloads for `kubeproof conform compare --fields`. The pods of those named "refused" lack their ServiceAccount.
 apiVersion: v1
 kind: PodTemplate
 metadata: {name: template}
