@@ -138,13 +138,13 @@ ARROWS: dict[str, list[str]] = {
 # The modules of the Python package by layer, from the lowest to the highest. A module may import only its own layer and
 # those before it, and no imports may form a circle. "_kubeproof" stands for all modules of that package.
 PYTHON_LAYERS = {
-    "values": "access awaitables errors model objects own_images paging pending relay resources rollout_status "
+    "values": "awaitables errors model objects own_images paging pending relay rollout_status "
               "sightings turn worker",
     "transport": "_kubeproof",
     "tools": "assertions behaviour claim commands debian_packages evidence finding history image_archive image_layer "
              "base_image_files base_images image_cache image_dockerfile image_requirements image_source image_stack "
              "images manifest_files mistakes native_routing node_images report stand_in unmodeled "
-             "blocks default_config denials field_paths unasserted",
+             "access blocks consent default_config denials field_paths refusals resources unasserted",
     "core": "core injection program program_faults store watch",
     "api": "api diagnosis fault_fields kube references restarts simulated stuck_pods targets waits",
     "pods": "client_pod connections containers forwarding log_keeper pod_ports pod_traffic simulated_helm "
@@ -158,5 +158,5 @@ PYTHON_LAYERS = {
                "snapshot_workloads stateful transaction_workload value_workloads workload workloads",
     "entry points": "__init__ again chaostoolkit image_command pytest_findings pytest_plugin pytest_pods "
                     "pytest_conform pytest_keeping pytest_remote pytest_results pytest_session session_claim wheel "
-                    "pytest_default_config pytest_directory pytest_pending",
+                    "pytest_default_config pytest_directory pytest_mistakes pytest_pending pytest_redaction",
 }

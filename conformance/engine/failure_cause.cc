@@ -67,6 +67,7 @@ std::string CauseOf(const reports::TestResult& result, std::string_view message)
   const bool has_rows = statement.ends_with(':') || result.id.starts_with("documented/");
   for (const std::string& check :
        has_rows ? conformance::FailedChecksIn(message) : std::vector{std::string(statement)}) {
+    // text of: the failures of cases in stored results
     if (!check.starts_with("self: ")) cause += "\n" + WithoutVolatileWords(check);
   }
   return cause;

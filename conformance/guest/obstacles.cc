@@ -87,6 +87,7 @@ bool RedirectsTraffic(const Value& container) {
 }
 
 // False if the user may not list the configurations.
+// text of: the API server
 bool IsDenialOfValidatingWebhook(Context& t, std::string_view message) {
   const auto has_denied = [&](const char* resource) {
     const Value list = ReadDirectly(t.cluster(), std::string("/apis/admissionregistration.k8s.io/v1/") + resource);

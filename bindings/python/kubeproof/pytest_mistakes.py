@@ -125,6 +125,7 @@ class _Watcher:
         return False
 
     def _is_of_library(self, file: str) -> bool:
+        # text of: CPython
         return file != str(self._item.path) and (file.startswith((sysconfig.get_path("stdlib") + os.sep, "<frozen "))
                                                  or "/site-packages/" in file or "/dist-packages/" in file)
 
