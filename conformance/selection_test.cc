@@ -46,7 +46,7 @@ TEST(Selection, EachChoiceNarrows) {
 
 TEST(Selection, RefusesANameThatItsAreasWouldDrop) {
   EXPECT_THAT(Ids({.focus = {"replica", "phase"}, .areas = {"apps"}}), ElementsAre("'phase' is not in the area apps"));
-  EXPECT_THAT(Ids({.ids = {"apps/deployment/rolls", "pods/phase/runs"}, .areas = {"apps"}}),
+  EXPECT_THAT(Ids({.areas = {"apps"}, .ids = {"apps/deployment/rolls", "pods/phase/runs"}}),
               ElementsAre("'pods/phase/runs' is not in the area apps"));
   EXPECT_THAT(Ids({.focus = {"*s/*/r"}, .areas = {"apps"}}), ElementsAre("apps/deployment/rolls"));
 }
