@@ -3,6 +3,12 @@
   needs: [real-containers]
   leaveAlone: [resources]
   steps:
+    - &unlimited
+      create: Pod/a
+      dry: true
+      expect: self.spec.containers.all(c, c.name != 'c' || !has(c.resources.limits))
+      otherwise: a container has limits, which admission may have added
+      setting: mutating-admission
     - create: Pod/a
       with:
         spec.containers:
@@ -184,6 +190,7 @@
   leaveAlone: [resources]
   bundled: *unreported
   steps:
+    - *unlimited
     - create: Pod/a
       with: {spec.resources: {requests: {cpu: 20m}, limits: {cpu: 300m, memory: 64Mi}}, spec.containers.1: {name: d, image: test}}
     - *ready

@@ -201,6 +201,12 @@
   assertion: "expected: a new pod becomes an endpoint"
   reason: "the controller waits for its cache to show the slice again, and never updates the Service"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/endpointslice/util/endpointslice_tracker.go
+- id: services/slices/mirroring-stops-and-resumes
+  target: "1.29-"
+  seen: "1.34.3 once, on busy cores"
+  assertion: "expected: the entries in the EndpointSlices of web are [@a:80 @z:80] last seen: [@z:80]"
+  reason: "if mirroring resumes while the controller's cache still has the deleted EndpointSlice, no new one is created"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/endpointslicemirroring/endpointslicemirroring_controller.go
 - id: services/slices/follow-the-zone-of-a-node
   target: "1.29-"
   seen: "1.30.3, 1.34.3"
