@@ -5,6 +5,7 @@
 #include "conformance/guest/foreign_mutations.h"
 #include "conformance/guest/guest_run.h"
 #include "conformance/guest/obstacles.h"
+#include "conformance/guest/pod_additions.h"
 #include "conformance/guest/refusal.h"
 #include "reference/base/strings.h"
 
@@ -26,6 +27,17 @@ bool HasPods(const Entry& entry, const std::vector<Creation>& creations) {
   return RunsPods(entry) || std::ranges::any_of(creations, [](const Creation& each) {
            return each.resource == client::kPods || !PodTemplateOf(each).is_null();
          });
+}
+
+// The control only adds fields that a pod lacks. A policy may also fail on an odd pod, or put an invalid value into it.
+// text of: the API server
+std::string MutationBehind(std::string_view failure, const Surroundings& surroundings) {
+  if (failure.contains("policy '") && failure.contains("' denied request: ")) return "a mutating policy has failed";
+  if (!failure.contains(" is invalid: ")) return "";
+  for (const std::string& name : NamesOfAdditions(surroundings.pod_additions)) {
+    if (failure.contains("." + name)) return "admission sets " + name + ", which may have made the pod invalid";
+  }
+  return "";
 }
 
 void TakeVerdict(TestResult& result, const reports::Lack& doubt) {
@@ -114,6 +126,9 @@ std::string ExaminedTest::DoubtAbout(const Control& control) const {
     const std::string field = FieldStoredDifferently(resource, creations, control.creations);
     if (!field.empty()) return "a mutating webhook or policy may have changed " + field + " of " + resource.plural;
   }
+  if (const std::string cause = MutationBehind(ending_->end.message, surroundings_);
+      !mutated_.empty() && !cause.empty())
+    return cause;
   // Quotas and levels act only by refusals.
   Surroundings active = surroundings_;
   active.level.clear();

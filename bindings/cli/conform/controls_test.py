@@ -80,6 +80,13 @@ class Controls(unittest.TestCase):
             self.deny(rule("", "pods"), "object.spec.containers.all(c, !c.?securityContext.?privileged.orValue(false))")
             self.conform(["validation/pods/security"], code=code)
 
+    def test_a_policy_that_fails_or_makes_a_pod_invalid_causes_no_failure(self):
+        ids = ["api/object/invalid-ones-are-refused-with-their-fields", "documented/local-storage/quantities"]
+        self.start()
+        self.request_in_every_pod("ephemeral-storage")
+        results, _ = self.conform(ids, code=4)
+        self.assertEqual(["unexamined"] * 2, [results[behaviour]["reason"] for behaviour in ids])
+
     def test_a_failure_that_the_control_reproduces_is_set_aside(self):
         behaviour = "pods/resources/class-of-service"
         self.start()

@@ -204,12 +204,14 @@ class Excuses(unittest.TestCase):
 
     def test_a_foreign_limit_range_excuses_only_tests_of_resources(self):
         limits = {"spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}}]}}
-        ids = ["pods/resources/class-of-service", "validation/pods/resources", "pods/defaults/of-the-pod"]
+        ids = ["pods/resources/class-of-service", "validation/pods/resources", "validation/pods/name-servers",
+               "pods/defaults/of-the-pod"]
         results, line = self.conform(self.furnishing("pods", {"limitranges": limits}), ids)
-        self.assertIn("1 failed in a way that the cluster's configuration explains", line)
-        self.assert_outcome(results[ids[0]], "not-applicable", "fails in the same way with limitranges/company")
-        self.assert_outcome(results[ids[1]], "pass")
-        self.assert_outcome(results[ids[2]], "pass")
+        self.assertIn("2 failed in a way that the cluster's configuration explains", line)
+        for behaviour in ids[:2]:
+            self.assert_outcome(results[behaviour], "not-applicable", "fails in the same way with limitranges/company")
+        for behaviour in ids[2:]:
+            self.assert_outcome(results[behaviour], "pass")
 
     def test_objects_that_arrive_late_in_a_namespace_are_counted(self):
         behaviour = "config/quota/follows-the-life-of-objects"

@@ -4,7 +4,10 @@
 #include <string>
 
 #include "conformance/behaviours/exchange.h"
+#include "conformance/guest/admission_changes.h"
+#include "conformance/guest/namespace_level.h"
 #include "conformance/guest/obstacles.h"
+#include "conformance/guest/pod_rules.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/guest/served_release.h"
 #include "reference/api/codecs/json.h"
@@ -34,6 +37,34 @@ void FailWith(Context& t, const std::string& complaints) {
   if (!complaints.empty()) t.Fail(complaints);
 }
 
+// `field` is like "spec.containers[0].image".
+Value ValueOfField(Value object, std::string_view field) {
+  for (const std::string_view part : Split(field, '.')) {
+    const std::vector<std::string_view> subscripts = Split(part, '[');
+    object = object[subscripts[0]];
+    if (subscripts.size() == 1) continue;
+    const std::string_view key = subscripts[1].substr(0, subscripts[1].find(']'));
+    const std::optional<int64_t> index = ParseInt(key);
+    object = index ? object[static_cast<size_t>(*index)] : object[key];
+  }
+  return object;
+}
+
+// Whether admission has replaced the invalid value of a pod that the server has just accepted, so that validation never
+// saw it. Admission must also change that field of a valid pod. Whatever it only adds is left to the control.
+bool WasReplaced(Context& t, std::string_view field) {
+  if (!IsRemote(t) || t.creations().empty() || t.creations().back().resource != client::kPods) return false;
+  const Creation last = t.creations().back();
+  const Value sent = ValueOfField(last.sent, field);
+  const Value made = ValueOfField(last.made, FieldAfterInjection(field));
+  if (!sent.is_string() || !made.is_string() || sent == made) return false;
+  const Value valid = FitProbePod(Pod("valid"));
+  const Context::ApiResult probe = DryRunPod(t.cluster(), t.ns(), valid);
+  return probe.ok() && std::ranges::any_of(ChangesByAdmission(valid, *probe), [&](const std::string& path) {
+           return field.contains(path.substr(path.rfind('.')));
+         });
+}
+
 // `send` tries one object.
 template <typename Send>
 void ExpectAllAccepted(Context& t, const std::vector<GoodObject>& objects, Send&& send) {
@@ -58,7 +89,12 @@ void ExpectAllRefused(Context& t, const std::vector<BadObject>& objects, Send&& 
     if (!IsSince(t, bad.since)) continue;
     std::string complaint = "accepted";
     try {
-      complaint = Complaint(send(bad.object), bad);
+      const Context::ApiResult answer = send(bad.object);
+      if (answer.ok() && WasReplaced(t, bad.field)) {
+        t.Step("left out, because admission replaces the value: " + std::string(bad.what));
+        continue;
+      }
+      complaint = Complaint(answer, bad);
     } catch (const TestEnd& end) {
       if (!IsRejectionAfterValidation(t, end)) throw;
       t.Step("validation has accepted the object, but " + end.message);
