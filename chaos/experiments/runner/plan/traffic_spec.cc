@@ -101,8 +101,10 @@ Result<std::map<std::string, std::string>> HeadersFromVariables(const std::map<s
   for (const auto& [name, variable] : variables) {
     const std::string value = read ? read(variable) : "";
     if (value.empty() || value.find_first_of("\r\n") != std::string::npos) {
-      // The variable is not named, because a user may have written the header's value in its place.
-      return Status(Code::kFailedPrecondition, "the header " + name + " needs one line in its environment variable");
+      // A user may have written the header's value in place of the variable's name.
+      const bool is_name = variable.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_") == std::string::npos;
+      return Status(Code::kFailedPrecondition, "the header " + name + " needs one line in the environment variable " +
+                                                   (is_name ? variable : "that it names"));
     }
     headers[name] = value;
   }
