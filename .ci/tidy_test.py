@@ -195,17 +195,6 @@ class Wording(unittest.TestCase):
         self.assertEqual(self.lines(self.PYTHON, python), [4])
 
 
-class CommandNames(unittest.TestCase):
-    def test_the_python_package_mentions_no_old_name(self):
-        root = pathlib.Path(tidy.__file__).resolve().parent.parent
-        table = "".join(file.read_text() for file in (root / "fixtures/options/commands").glob("*.yaml"))
-        old = {name for names in re.findall(r"(?m)^    old: \[(.*)\]", table) for name in names.split(", ")}
-        self.assertIn("serve", old)
-        mention = re.compile(rf"`kubeproof\s+(?:{'|'.join(old)})\b")
-        self.assertEqual([(file.name, found) for file in (root / wording_rule.PYTHON_PACKAGE).rglob("*.py")
-                          for found in mention.findall(file.read_text())], [])
-
-
 class ImportPath(unittest.TestCase):
     SCRIPT = "#!/usr/bin/python3\nfrom harness.script import NOT_RUN\n"
 

@@ -145,7 +145,8 @@ def test_initialize_is_repeated_until_the_system_is_ready(cluster, web):
             if self.errors:
                 raise self.errors.pop()
 
-    cluster.run(Forming(), on=web, seconds=0.1)
+    # So short a run need not have overlapping operations.
+    assert cluster.run(Forming(), on=web, seconds=0.1).check(require_evidence=False)
     assert not Forming.errors
 
 

@@ -140,8 +140,9 @@ class HuntLife(unittest.TestCase):
         if os.geteuid() == 0:
             shutil.copy(program, self.project)
             subprocess.run(["chown", "-R", "4321:4321", self.project], check=True)
+            path = f"{Path(sys.executable).resolve().parent}:/usr/bin:/bin"  # the system's Python may be too old
             user = ["setpriv", "--reuid=4321", "--regid=4321", "--clear-groups", "env", f"HOME={self.project}",
-                    f"XDG_CACHE_HOME={self.project}/cache", "PATH=/usr/bin:/bin", "./kubeproof"]
+                    f"XDG_CACHE_HOME={self.project}/cache", f"PATH={path}", "./kubeproof"]
         done = subprocess.run([*(user or [program]), "hunt", "operator", "--stand-in=db=./db", SAMPLE,
                                "--plan=none", "--", "python3", "-B", "gadget_operator.py", "sound"],
                               cwd=self.project, capture_output=True, text=True, check=False, timeout=900)

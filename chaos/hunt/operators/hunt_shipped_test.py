@@ -41,7 +41,7 @@ class HuntShipped(unittest.TestCase):
 
     def test_a_sound_operator_passes_beside_an_invalid_sample(self):
         said = self.hunt(0, "sound", "--only=missed-events", "--duration=1m")
-        self.assertIn("vault_operator.py --port=9443 --settings=/vault-settings --variant=sound", said)
+        self.assertIn("vault_operator.py --port=REDACTED --settings=REDACTED --variant=REDACTED", said)
         self.assertRegex(said, r"invalid.yaml: step 1 is rejected: .*spec.storage")
         self.assertRegex(said, r"small.yaml: healthy, with \d+ writes, 1 of 1 pod ready and 0 exits")
         self.assertIn("1 scenario could not be used in full, such as invalid.yaml", said)

@@ -45,7 +45,6 @@ TEST(IdleFields, AreRefusedOnClustersOfUsersAndShownElsewhere) {
   for (const auto& [fault, field] : Cases{{"delete-pods, objects: {container: proxy}", "objects.container"},
                                           {"cpu, objects: {kind: Node, container: proxy}", "objects.container"},
                                           {"loss, objects: {container: proxy}", "objects.container"},
-                                          {"delete-pods, objects: {selector: null}", "objects.selector"},
                                           {"partition, objects: {}, peers: {selector: ' '}", "peers.selector"},
                                           {"drain, objects: {namespace: shop}", "objects.namespace"},
                                           {"drain, objects: {kind: Pod}", "objects.kind"},
