@@ -278,12 +278,12 @@ int RunWithin(CheckFlags flags) {
   if (flags.memory < 1) return Complain("history check", "--memory must be at least 1", kUsage);
   std::optional<Memory> memory(flags.memory);
   flags.limited = &*memory;
+  const char* taker = "the program alone takes";
   try {
     if (memory->bound.Renew() > 0) return LintCheckOrConvert(flags);
-    memory->taker = "the program alone takes";
   } catch (const std::bad_alloc&) {
+    taker = memory->taker;
   }
-  const char* taker = memory->taker;
   flags.limited = nullptr;
   memory.reset();
   const std::string reason = flags.file + ": " + taker + " more than --memory " + std::to_string(flags.memory) + " MiB";
