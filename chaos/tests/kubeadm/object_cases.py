@@ -140,6 +140,8 @@ def check_guarded_data(cluster: Cluster) -> None:
         assert not victim.was_replaced()
         with running(cluster, spec, "--allow-data-loss") as run:
             run.expect_exit(0)
+        # As long as the pod exists, its data makes the long node faults of later cases need consent.
+        cluster.kubectl("delete", "deployment", "victim", "-n", namespace, "--cascade=foreground")
         wait_until("the pod is replaced", victim.was_replaced)
 
 
