@@ -1,5 +1,5 @@
 // The laws of the cores by name, so that they can be checked, and be seen to fail, outside of the tests that
-// hold them too: `kubeproof properties` and the kill matrix.
+// hold them too: `kubeproof tool properties` and the kill matrix.
 #pragma once
 
 #include <cstdint>

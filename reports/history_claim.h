@@ -1,4 +1,4 @@
-// The claim that one history is valid, for `kubeproof check` and `kubeproof run --replay`.
+// The claim that one history is valid, for `kubeproof history check` and `kubeproof history record --replay`.
 #pragma once
 
 #include <string>

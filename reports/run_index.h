@@ -1,4 +1,4 @@
-// The page from which runs are chosen: `kubeproof serve`.
+// The page from which runs are chosen: `kubeproof report serve`.
 #pragma once
 
 #include <cstdint>

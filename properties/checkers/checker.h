@@ -1,4 +1,4 @@
-// One interface over recorded histories, whatever is judged: `kubeproof check`, runs, Python and the
+// One interface over recorded histories, whatever is judged: `kubeproof history check`, runs, Python and the
 // hunts find checkers by name.
 //
 //   Result<std::unique_ptr<Checker>> checker = FindChecker("linearizable:register");

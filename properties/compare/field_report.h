@@ -1,4 +1,4 @@
-// The output of `kubeproof compare --fields`.
+// The output of `kubeproof conform compare --fields`.
 #pragma once
 
 #include <functional>

@@ -22,8 +22,8 @@ struct Activity {
   std::map<std::string, std::string> reasons;
 };
 
-// The effects are those of the option "faultEffects", which `kubeproof run` records. Without it, they are derived from
-// the events of the nemesis.
+// The effects are those of the option "faultEffects", which `kubeproof history record` records. Without it, they are
+// derived from the events of the nemesis.
 Activity ActivityOf(const Recording& recording);
 
 // "the fault kill had no effect (3 attempts)".

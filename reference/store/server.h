@@ -1,4 +1,4 @@
-// A member with its listeners: what `kubeproof store` runs and a simulated process holds.
+// A member with its listeners: what `kubeproof tool component store` runs and a simulated process holds.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// The web server behind `kubeproof serve`: the page of all runs, the files of each, and a run as one archive.
+// The web server behind `kubeproof report serve`: the page of all runs, the files of each, and a run as one archive.
 #pragma once
 
 #include "reference/transport/http.h"

@@ -29,7 +29,7 @@ enum class Step : unsigned char {
 std::string NameOf(Step step);
 // Without kExplore, which is no part of a life.
 std::vector<Step> AllSteps();
-// Parses the values of --checks. The result always has kInstall and kReady, on which the other steps depend.
+// Parses the values of --only. The result always has kInstall and kReady, on which the other steps depend.
 Result<std::set<Step>> ParseSteps(const std::vector<std::string>& names);
 
 // The check of a finding is the name of its step.

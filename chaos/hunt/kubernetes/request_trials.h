@@ -1,5 +1,5 @@
-// Trials that only an API server takes part in. They reuse the generators of `kubeproof compare`, and make sense only
-// beside another release.
+// Trials that only an API server takes part in. They reuse the generators of `kubeproof conform compare`, and make
+// sense only beside another release.
 #pragma once
 
 #include <vector>

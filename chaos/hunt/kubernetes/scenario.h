@@ -16,7 +16,7 @@ inline constexpr std::string_view kSamples = "samples";
 // The trials that follow no scenario. See derived/derived_trials.h.
 inline constexpr std::string_view kDerived = "derived";
 
-// The names that --focus takes.
+// The names that --only takes.
 std::vector<std::string> ScenarioNames();
 // Returns a trial with the objects of a scenario in scenarios.yaml, and without steps.
 Trial TrialOfScenario(const std::string& name);

@@ -1,6 +1,6 @@
 // The guarantees of one etcd watch about which events it delivers, and in which order
-// (https://etcd.io/docs/v3.5/learning/api_guarantees). The `watch` checker, `hunt store` and `torture store` each pass
-// their streams to this class, together with the changes that they know of.
+// (https://etcd.io/docs/v3.5/learning/api_guarantees). The `watch` checker, `hunt store` and `hunt store --soak` each
+// pass their streams to this class, together with the changes that they know of.
 #pragma once
 
 #include <cstdint>

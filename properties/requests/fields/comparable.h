@@ -1,4 +1,4 @@
-// Answers and objects of `compare --fields` without the parts that each cluster chooses for itself.
+// Answers and objects of `conform compare --fields` without the parts that each cluster chooses for itself.
 #pragma once
 
 #include <string_view>

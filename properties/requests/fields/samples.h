@@ -1,4 +1,5 @@
-// The built-in objects of `compare --fields`: at least one valid object of each kind that Kubernetes 1.34 stores.
+// The built-in objects of `conform compare --fields`: at least one valid object of each kind that Kubernetes 1.34
+// stores.
 #pragma once
 
 #include <string_view>

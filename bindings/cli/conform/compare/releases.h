@@ -1,4 +1,4 @@
-// The clusters that `compare --kubernetes` starts.
+// The clusters that `conform compare --kubernetes` starts.
 #pragma once
 
 #include <memory>

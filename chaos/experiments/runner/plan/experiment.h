@@ -100,7 +100,7 @@ struct PlannedBreak {
   std::string ToString() const;                                       // "kill leader"
 };
 
-// Clients at work, as `kubeproof run` has them.
+// Clients at work, as `kubeproof history record` has them.
 struct Load {
   workloads::Workload workload;
   int clients = 5;
