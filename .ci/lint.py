@@ -23,7 +23,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "26e60c28c9425bbeea6d0d12a02d170f7fb9049d"
+CLEAN = "2bfc3abc9b7865153db6e7763137adc1fcb8d3af"
 CLANG_TIDY = "clang-tidy-22"
 
 
