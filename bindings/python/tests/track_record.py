@@ -1,5 +1,5 @@
 #!/usr/bin/env -S sh -c 'exec "${0%/*}/../../../.ci/python" "$0" "$@"'
-"""Repeats the tests of docs/track-record-applications.md, and prints how often each gave the expected verdict.
+"""Repeats the tests of examples/applications/README.md, and prints how often each gave the expected verdict.
 
 A weak variant counts if it finds its anomaly, and a sound one if it is valid. The exit code is 1 if a weak variant was
 found in fewer than nine of ten runs, or if a sound one ever failed.
@@ -19,8 +19,8 @@ from xml.etree import ElementTree
 sys.dont_write_bytecode = True
 from run_applications import EXAMPLES, install_requirements  # noqa: E402
 
-PAGE = EXAMPLES.parents[3] / "docs/track-record-applications.md"
-ROW = re.compile(r"^\| \[[^]]+\]\([^)]*/(test_\w+\.py)\) .*\| `(test_[^`]+)` \| `(test_[^`]+)` \|", re.M)
+PAGE = EXAMPLES / "README.md"
+ROW = re.compile(r"^\| \[[^]]+\]\((test_\w+\.py)\) .*\| `(test_[^`]+)` \| `(test_[^`]+)` \|", re.M)
 
 
 def run_file(program: str, out: Path, file: str, tests: list[str], number: int) -> list[tuple[str, str, str]]:

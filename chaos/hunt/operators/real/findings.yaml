@@ -1,4 +1,4 @@
-# For each operator, the sample that its hunt uses, and the findings of docs/track-record-operators.md. `shows` and
+# For each operator, the sample that its hunt uses, and the findings of README.md. `shows` and
 # `accepted` are patterns as for --accept, and `flags` reproduce the finding. `trials` are patterns for the scenarios
 # and plans of further known findings, whose symptoms are too common to accept everywhere.
 kuberay:
