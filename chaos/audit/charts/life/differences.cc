@@ -1,4 +1,4 @@
-#include "chaos/audit/charts/life/apply_patch.h"
+#include "chaos/audit/charts/life/differences.h"
 
 #include <algorithm>
 #include <span>

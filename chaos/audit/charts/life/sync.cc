@@ -6,7 +6,7 @@
 #include "chaos/audit/charts/checks/responses.h"
 #include "chaos/audit/charts/inputs/result_or.h"
 #include "chaos/audit/charts/inputs/stand_ins.h"
-#include "chaos/audit/charts/life/apply_patch.h"
+#include "chaos/audit/charts/life/differences.h"
 #include "chaos/audit/charts/life/installer.h"
 #include "chaos/audit/charts/life/phases.h"
 #include "chaos/audit/charts/life/settling.h"
