@@ -30,7 +30,7 @@ RUNNER = [f"chaos/experiments/runner/{part}" for part in ("cluster", "plan", "pr
                                                           "traffic")]
 # The folders outside chaos/experiments that experiments use. They read files by a schema and conditions in CEL, and
 # inject faults into simulated containers.
-FOR_EXPERIMENTS = ["chaos", "chaos/agent", "chaos/agent/host", "chaos/api", "chaos/hunt/operators", "fixtures",
+FOR_EXPERIMENTS = ["chaos", "chaos/agent", "chaos/agent/host", "chaos/api", "fixtures", "fixtures/install",
                    "fixtures/user", "properties", "reports", BASE, "reference/api", "reference/api/policy",
                    "reference/cel", "reference/client", "reference/custom", "reference/kubelet", "reference/runtime",
                    "reference/transport"]

@@ -6,7 +6,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "chaos/experiments/host/experiment_file.h"
-#include "chaos/hunt/operators/world.h"
+#include "fixtures/install/applier.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 
@@ -24,7 +24,7 @@ Result<client::Resource> AskForResource(const api::Value& object, const Ground& 
   }
   const Result<GroundCluster> reached = ReachCluster(ground);
   if (!reached.ok()) return reached.status();
-  const Result<client::ObjectRef> ref = chaos::World(*reached->cluster).RefTo(object);
+  const Result<client::ObjectRef> ref = fixtures::Applier(*reached->cluster).RefTo(object);
   return ref.ok() ? Result<client::Resource>(ref->resource) : ref.status();
 }
 

@@ -31,9 +31,8 @@ constexpr Duration kAnswerTime = 30s;
 // A cluster that was kept in a folder has the object already.
 Status ApplyObject(fixtures::Cluster& cluster, const client::Resource& resource, const char* kind, Value object) {
   object = object.With("apiVersion", resource.GroupVersion()).With("kind", kind);
-  const client::ObjectRef ref{resource, resource.namespaced ? kSystemNamespace : "", object["metadata"]["name"].str(),
-                              ""};
-  return AwaitCall(cluster, [&](auto done) { fixtures::StartApply(cluster.client(), ref, object, done); }).status();
+  if (resource.namespaced) object = object.With({"metadata", "namespace"}, kSystemNamespace);
+  return fixtures::Applier(cluster).Apply(object);
 }
 
 Status AdmitPrometheus(fixtures::Cluster& cluster) {

@@ -104,11 +104,10 @@ void Cluster::State::Apply(std::string_view yaml, const std::string& source) {
   if (!objects.ok()) throw Error(source + ": " + objects.status().message());
   if (objects->empty()) throw Error(source + " has no objects");
   std::stable_partition(objects->begin(), objects->end(), kp::cli::IsPrerequisite);
-  const client::WriteOptions write{.field_manager = "kubeproof", .field_validation = "Strict"};
   for (const api::Value& written : *objects) {
     const api::Value object = kp::cli::WithoutServerFields(written);
-    const client::ObjectRef ref = Resolve(RefOf(object));
-    Request(*cluster, [&](auto done) { fixtures::StartApply(cluster->client(), ref, object, done, write); });
+    const auto applied = applier.Apply(Resolve(RefOf(object)), object, {.field_validation = "Strict"}).Object();
+    if (!applied.ok()) throw ApiError(applied.error().code(), applied.error().message());
     NoteObject(RefOf(object));
   }
 }

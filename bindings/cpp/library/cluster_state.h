@@ -39,7 +39,7 @@ struct Cluster::State {
   kp::Time start;
   // Orders the faults and the operations, several of which can have the same time.
   uint64_t steps = 0;
-  kp::fixtures::Applier applier{*cluster};
+  kp::fixtures::Applier applier{*cluster, {.request_timeout = std::chrono::minutes(1)}};
   std::deque<InjectedFault> faults = {};
   // The objects that the test has seen. The absence of any other object may be a misspelled name.
   std::set<std::string> seen = {};

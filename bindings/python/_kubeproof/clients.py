@@ -34,6 +34,10 @@ class Kube(ClusterClient):
         """Results in (status, content type, body)."""
         return self._start(Pending(self._session), "kube.request", method, target, content_type, accept, body)
 
+    def apply(self, group: str, version: str, plural: str, namespace: str, json: str, query: dict[str, Any]) -> Pending:
+        """Applies an object with the options of this query, and results in the last response, as `request` does."""
+        return self._start(Pending(self._session), "kube.apply", group, version, plural, namespace, json, query)
+
     def watch(self, group: str, version: str, plural: str, namespace: str, labels: str, fields: str,
               resource_version: str) -> Watch:
         """Follows the objects of a kind."""

@@ -1,8 +1,10 @@
-// The Kubernetes API: HTTP requests and watches. Paths and bodies are made in kubeproof/kube.py.
+// The Kubernetes API: HTTP requests, applies and watches. Paths and bodies are made in kubeproof/kube.py.
 #include <deque>
 
 #include "bindings/python/core/held_cluster.h"
 #include "bindings/python/core/method.h"
+#include "fixtures/install/applier.h"
+#include "reference/api/codecs/json.h"
 
 namespace kp::python {
 namespace {
@@ -60,16 +62,35 @@ api::Value MakeKube(Session& session, int64_t number, const HeldCluster& held, c
 }
 
 // [status, content type, body]
+api::Value ResponseValue(const api::ApiResult<transport::HttpResponse>& response) {
+  if (!response.ok()) throw Failure{"Unreachable", {response.error().message()}};
+  return api::Arr({response->status, response->headers.Get("content-type"), response->body});
+}
+
 api::Value Request(Session& session, int64_t number, const std::shared_ptr<Kube>& kube, const std::string& method,
                    const std::string& target, const std::string& content_type, const std::string& accept,
                    const std::string& body) {
   auto pending = std::make_shared<Pending>();
   session.Keep(number, pending);
   kube->client().Raw(method, target, content_type, accept, body,
-                     Into<api::ApiResult<transport::HttpResponse>>(pending, [](const auto& result) -> api::Value {
-                       if (!result.ok()) throw Failure{"Unreachable", {result.error().message()}};
-                       return api::Arr({result->status, result->headers.Get("content-type"), result->body});
-                     }));
+                     Into<api::ApiResult<transport::HttpResponse>>(pending, ResponseValue));
+  return nullptr;
+}
+
+api::Value ApplyObject(Session& session, int64_t number, const std::shared_ptr<Kube>& kube, const std::string& group,
+                       const std::string& version, const std::string& plural, const std::string& ns,
+                       const std::string& json, const api::Value& query) {
+  const api::Value object = Must(api::ParseJson(json));
+  auto pending = std::make_shared<Pending>();
+  session.Keep(number, pending);
+  fixtures::StartApply(
+      kube->client(), {{group, version, plural, !ns.empty()}, ns, object["metadata"]["name"].str(), ""}, object,
+      {.method = fixtures::ApplyMethod::kPreferServerSide,
+       .field_manager = query["fieldManager"].str(),
+       .field_validation = query["fieldValidation"].str(),
+       .force = query.Has("force"),
+       .dry_run = query.Has("dryRun")},
+      Into<fixtures::ApplyResult>(pending, [](const auto& result) { return ResponseValue(result.response); }));
   return nullptr;
 }
 
@@ -95,6 +116,7 @@ api::Value CancelWatch(Session&, const std::shared_ptr<Watch>& watch) {
 void AddKube(Methods& methods) {
   methods["kube"] = MethodOf(MakeKube);
   methods["kube.request"] = MethodOf(Request);
+  methods["kube.apply"] = MethodOf(ApplyObject);
   methods["kube.watch"] = MethodOf(OpenWatch);
   methods["watch.end"] = MethodOf(EndOfWatch);
   methods["watch.cancel"] = MethodOf(CancelWatch);

@@ -6,6 +6,7 @@ import builtins
 import json
 import sys
 from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
 from typing import Any, Callable, Iterator, Mapping, Optional, Sequence, Union
 from urllib.parse import urlencode
 
@@ -231,26 +232,11 @@ class Kube:
 
         Backends: sim, process, remote
         """
-        validation = _validation(strict)
-        query = {"fieldManager": manager, "force": "true" if force else "", **validation}
-
-        def act(resource: Resource, place: str, item: Object) -> Any:
-            path = resource.path(place, item.name)
-            for how in ("apply", "strategic"):
-                try:
-                    return self.request("PATCH", path, item, query=query if how == "apply" else validation,
-                                        content_type=_PATCHES[how])
-                except ApiError as error:
-                    if how == "strategic" and isinstance(error, NotFound):
-                        break
-                    if error.code != 415 and (strict or UNDECLARED not in error.message):
-                        raise
-            try:
-                return self.request("PATCH", path, item, query=validation, content_type=_PATCHES["merge"])
-            except NotFound:
-                return self.request("POST", resource.path(place), item, query=validation)
-
-        return self._each(manifest, act)
+        query = {"fieldManager": manager, "force": "true" if force else "", **_validation(strict)}
+        return self._each(manifest, lambda resource, place, item: self._guarded(
+            "PATCH", resource.path(place, item.name), item, query, content_type=_PATCHES["apply"],
+            start=partial(self._kube.apply, resource.group, resource.version, resource.plural,
+                          place if resource.namespaced else "")))
 
     def replace(self, manifest: Manifest, *, strict: bool = True) -> Object:
         """Overwrites whole objects. If one has a resourceVersion and has changed since, it raises `Conflict`.
@@ -353,14 +339,16 @@ class Kube:
 
         Backends: sim, process, remote
         """
-        def send(sent: Any, parameters: Optional[Mapping[str, Any]]) -> Any:
-            return self._request(method, path, sent, parameters, content_type=content_type)
+        return self._guarded(method, path, body, query, content_type=content_type)
 
-        consent = self._owner._consent
+    def _guarded(self, method: str, path: str, body: Any, query: Optional[Mapping[str, Any]], **options: Any) -> Any:
+        send, consent = partial(self._request, method, path, **options), self._owner._consent
         return consent.write(method, path, body, query or {}, send) if consent else send(body, query)
 
     def _request(self, method: str, path: str, body: Any, query: Optional[Mapping[str, Any]], *,
-                 content_type: str = "application/json", within: Optional[float] = None) -> Any:
+                 content_type: str = "application/json", within: Optional[float] = None,
+                 start: Callable[[str, dict[str, Any]], Any] | None = None) -> Any:
+        """`start` takes the body and the query, and sends its own requests in place of this one."""
         given = {key: value for key, value in (query or {}).items() if value not in (None, "")}
         target = path + (("&" if "?" in path else "?") + urlencode(given) if given else "")
         text = "" if body is None else json.dumps(body)
@@ -368,7 +356,8 @@ class Kube:
         is_of_secrets = "/secrets" in path and path.startswith("/api/v1/")
         if is_of_secrets and isinstance(body, dict):
             _kubeproof.hide_secrets({**json.loads(text), "kind": "Secret"}, [])
-        pending = self._kube.request(method, target, content_type if text else "", "application/json", text)
+        pending = start(text, given) if start else self._kube.request(method, target, content_type if text else "",
+                                                                      "application/json", text)
         if "/proxy" in path:
             self._cluster._note_proxy_use()
         if within is not None and not self._cluster._wait(pending, within):

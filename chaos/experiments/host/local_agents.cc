@@ -4,8 +4,8 @@
 
 #include "chaos/agent/orders.h"
 #include "chaos/experiments/host/local_runs.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/processes/process_cluster.h"
+#include "fixtures/install/applier.h"
 #include "reference/containers/host_features.h"
 
 namespace kp::cli {
@@ -23,9 +23,9 @@ Status CanRunAgents() {
 }
 
 Result<LocalAgents> StartAgents(fixtures::ProcessCluster& cluster) {
-  chaos::World world(cluster);
+  fixtures::Applier applier(cluster);
   const api::Value metadata = api::Obj({{"name", chaos::kAgentNamespace}});
-  const Status made = world.Apply(api::Obj({{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", metadata}}));
+  const Status made = applier.Apply(api::Obj({{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", metadata}}));
   if (!made.ok()) return made;
   LocalAgents agents;
   for (int number = 1; number <= cluster.nodes(); ++number) {
@@ -40,7 +40,7 @@ Result<LocalAgents> StartAgents(fixtures::ProcessCluster& cluster) {
     agents.push_back(std::move(*agent));
   }
   const Time deadline = cluster.env().Now() + kToReport;
-  while (world.At(client::PathOf(chaos::AgentRef("")))["items"].size() < agents.size()) {
+  while (applier.At(client::PathOf(chaos::AgentRef("")))["items"].size() < agents.size()) {
     if (!LocalRun::StoppedBy().empty()) return Status(Code::kAborted, "interrupted");
     if (cluster.env().Now() > deadline) return Status(Code::kDeadlineExceeded, "the node agents are not reporting");
     cluster.Pump([] { return false; }, 20ms);

@@ -67,14 +67,11 @@ Status ApplyAgents(fixtures::Cluster& cluster, const std::string& manifest, cons
     const auto ref = applier.RefTo(object);
     if (!ref.ok()) return ref.status();
     const Value wanted = ref->resource == client::kDaemonSets ? WithPodOptions(object, options) : object;
-    const auto apply = [&](const Value& sent) {
-      return AwaitCall(cluster, [&](auto done) { fixtures::StartApply(cluster.client(), *ref, sent, done); });
-    };
-    auto applied = apply(wanted);
+    auto applied = applier.Apply(*ref, wanted, {}).Object();
     // text of: the API server
-    if (applied.status().message().find("appArmorProfile: field not declared") != std::string::npos)
-      applied = apply(WithAppArmorAnnotation(wanted));
-    if (!applied.ok()) return applied.status();
+    if (!applied.ok() && applied.error().message().contains("appArmorProfile: field not declared"))
+      applied = applier.Apply(*ref, WithAppArmorAnnotation(wanted), {}).Object();
+    if (!applied.ok()) return {Code::kUnavailable, applied.error().message()};
   }
   return Status::Ok();
 }

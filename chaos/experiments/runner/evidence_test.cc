@@ -4,8 +4,8 @@
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/experiments/runner/forecast/experiment_plan.h"
 #include "chaos/experiments/runner/forecast/object_forecast.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
+#include "fixtures/install/applier.h"
 #include "reference/api/codecs/yaml.h"
 
 namespace kp::chaos {
@@ -37,7 +37,7 @@ class EvidenceTest : public ::testing::Test {
   }
 
   void Apply(const std::string& yaml) {
-    const Status applied = World(cluster_).Apply(*api::ParseYaml(yaml));
+    const Status applied = fixtures::Applier(cluster_).Apply(*api::ParseYaml(yaml));
     CHECK(applied.ok()) << applied.message();
     cluster_.Pump([] { return false; }, 3s);
   }
@@ -45,7 +45,7 @@ class EvidenceTest : public ::testing::Test {
     Apply(R"({apiVersion: v1, kind: Pod, metadata: {name: bare, namespace: shop}, spec: {nodeName: node-1,
         terminationGracePeriodSeconds: 1, containers: [{name: c, image: busybox, command: [sleep, "9999"]}]}})");
   }
-  bool HasBarePod() { return !World(cluster_).At("/api/v1/namespaces/shop/pods/bare").is_null(); }
+  bool HasBarePod() { return !fixtures::Applier(cluster_).At("/api/v1/namespaces/shop/pods/bare").is_null(); }
 
   static Experiment Parse(const std::string& probe, const std::string& faults, const std::string& more = "") {
     const auto parsed = Experiment::Parse(
@@ -236,7 +236,8 @@ TEST_F(EvidenceTest, HostingChoosesTheNodeOfThePods) {
 }
 
 TEST_F(EvidenceTest, ADrainCountsAPodThatAnEarlierFaultHasReplaced) {
-  const std::string host = World(cluster_).At("/api/v1/namespaces/shop/pods")["items"][0]["spec"]["nodeName"].str();
+  const std::string host =
+      fixtures::Applier(cluster_).At("/api/v1/namespaces/shop/pods")["items"][0]["spec"]["nodeName"].str();
   const std::string other = host == "node-1" ? "node-2" : "node-1";
   EXPECT_EQ(
       Play(available_ + ", mayFailFor: 20s", "{fault: cordon, objects: {names: [" + other +
@@ -291,7 +292,7 @@ TEST_F(EvidenceTest, AFaultOfAllPodsNamesThoseThatStartedLater) {
 
 TEST_F(EvidenceTest, ARestartLastsUntilTheRolloutIsComplete) {
   const std::string restart = "{fault: restart-workload, " + web_ + "}";
-  const auto pod = [this] { return World(cluster_).At("/api/v1/namespaces/shop/pods")["items"]; };
+  const auto pod = [this] { return fixtures::Applier(cluster_).At("/api/v1/namespaces/shop/pods")["items"]; };
   const api::Value before = pod();
   EXPECT_EQ(Play(available_, "{fault: kill, target: scheduler, for: 3s}, " + restart, "settle: 3s"), Outcome::kPass)
       << said_;

@@ -26,8 +26,8 @@
 #include "chaos/experiments/runner/probes/recovery.h"
 #include "chaos/experiments/runner/probes/steady_state.h"
 #include "chaos/experiments/runner/stored_data.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/injection/faults/fault_port.h"
+#include "fixtures/install/applier.h"
 #include "reference/base/strings.h"
 #include "reports/verdict.h"
 
@@ -50,7 +50,7 @@ class Runner {
       : experiment_(experiment),
         cluster_(cluster),
         options_(options),
-        world_(cluster),
+        applier_(cluster, {.field_manager = "kubeproof-experiment"}),
         steady_(cluster, experiment.steady_state, options.reach),
         ends_(cluster, experiment.abort_if, options.reach,
               [this](const std::string& why) { Abort("aborted: " + why); }),
@@ -139,12 +139,12 @@ class Runner {
         ns != "default" && cluster_.backend() != fixtures::Backend::kRemote && !experiment_.store_only) {
       const api::Value own =
           api::Obj({{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", api::Obj({{"name", ns}})}});
-      if (Status applied = world_.Apply(own); !applied.ok()) return applied;
+      if (Status applied = applier_.Apply(own); !applied.ok()) return applied;
     }
     for (const api::Value& object : experiment_.objects) {
       if (is_stopped_) return {Code::kAborted, "stopped"};
       const auto safe = ObjectToCreate(object, cluster_);
-      if (Status applied = safe.ok() ? world_.Apply(*safe) : safe.status(); !applied.ok()) return applied;
+      if (Status applied = safe.ok() ? applier_.Apply(*safe) : safe.status(); !applied.ok()) return applied;
     }
     if (Status started = StartPrograms(); !started.ok()) return started;
     if (Status started = steady_.Start(); !started.ok()) return started;
@@ -217,7 +217,7 @@ class Runner {
           fault, random.Fork("fault/" + fault.draw), [this](const std::string& text, bool ok) { Say(text, ok); }));
       client::ObjectRef where;
       if (fault.trigger && fault.trigger->entry == 0) {
-        const auto found = world_.RefTo(fault.trigger->object);
+        const auto found = applier_.RefTo(fault.trigger->object);
         if (!found.ok()) return Doubt(found.status().message());
         where = *found;
       }
@@ -468,7 +468,7 @@ class Runner {
   const Experiment& experiment_;
   fixtures::Cluster& cluster_;
   const ExperimentOptions& options_;
-  World world_;
+  fixtures::Applier applier_;
   SteadyState steady_;
   AbortConditions ends_;
   std::optional<RecoveryWatch> recovery_;

@@ -8,8 +8,8 @@
 #include "chaos/experiments/runner/faults/log_entries.h"
 #include "chaos/experiments/runner/faults/object_edits.h"
 #include "chaos/experiments/runner/plan/fault_support.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
+#include "fixtures/install/applier.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::chaos {
@@ -267,7 +267,7 @@ TEST(ExperimentRun, AChangeIsUndoneAfterItsProcessIsGone) {
       Experiment::Parse(std::string(kHead) + std::string(kTwoPods) + "  faults: [{fault: taint}]\n");
   fixtures::SimCluster cluster({.seed = 1, .members = 1, .nodes = 1});
   ASSERT_TRUE(cluster.AwaitReady());
-  const auto node = [&] { return World(cluster).At("/api/v1/nodes/node-1"); };
+  const auto node = [&] { return fixtures::Applier(cluster).At("/api/v1/nodes/node-1"); };
   std::optional<Status> edited;
   EditObject(cluster.client(), {{"", "v1", "nodes", false}, "", "node-1", ""}, *experiment->faults[0].object, "own/1",
              [&](const Status& status) { edited = status; });

@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 
 #include "chaos/experiments/runner/experiment_run.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
+#include "fixtures/install/applier.h"
 #include "reference/api/codecs/yaml.h"
 
 namespace kp::chaos {
@@ -106,10 +106,11 @@ TEST_F(FieldCheckTest, KnowsCustomKindsFromTheExperimentAndFromTheServer) {
   EXPECT_EQ(Errors(Parse(kWidgetProbe, sound, objects)), "");
 
   EXPECT_EQ(Errors(Parse(kWidgetProbe, typo)), "") << "an operator may still install the kind";
-  World world(cluster_);
-  ASSERT_TRUE(world.Apply(*api::ParseYaml(kWidgetDefinition)).ok());
+  fixtures::Applier applier(cluster_);
+  ASSERT_TRUE(applier.Apply(*api::ParseYaml(kWidgetDefinition)).ok());
   ASSERT_TRUE(
-      world.Apply(*api::ParseYaml("{apiVersion: example.com/v1, kind: Widget, metadata: {name: a}, status: {}}")).ok());
+      applier.Apply(*api::ParseYaml("{apiVersion: example.com/v1, kind: Widget, metadata: {name: a}, status: {}}"))
+          .ok());
   const ExperimentResult result = RunExperiment(Parse(kWidgetProbe, typo), cluster_, {});
   EXPECT_EQ(result.outcome, reports::Outcome::kInconclusive);
   EXPECT_THAT(result.message, HasSubstr(R"(did you mean "errors"?)"));

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/awaited_call.h"
 #include "fixtures/backends/cluster/own_images.h"
+#include "fixtures/install/applier.h"
 #include "reference/client/resources.h"
 
 namespace kp::chaos {
@@ -76,7 +76,7 @@ std::string WhyPodsWait(const Experiment& experiment, fixtures::Cluster& cluster
 
 std::vector<std::string> AwaitDeletion(const Experiment& experiment, fixtures::Cluster& cluster, Duration timeout) {
   const Time deadline = cluster.env().Now() + timeout;
-  World world(cluster);
+  fixtures::Applier applier(cluster);
   // The kind of a custom resource is no longer served once its CRD is gone, and the CRD outlasts it.
   std::set<std::string> defined = {"Pod"};
   for (const Value& object : experiment.objects) defined.insert(object["spec"]["names"]["kind"].str());
@@ -84,7 +84,7 @@ std::vector<std::string> AwaitDeletion(const Experiment& experiment, fixtures::C
     std::vector<std::string> left;
     for (const Value& pod : PodsOfObjects(experiment, cluster)) left.push_back("Pod " + pod["metadata"]["name"].str());
     for (const Value& object : experiment.objects) {
-      if (defined.contains(object["kind"].str()) || world.Get(object).is_null()) continue;
+      if (defined.contains(object["kind"].str()) || applier.Get(object).is_null()) continue;
       left.push_back(object["kind"].str() + " " + object["metadata"]["name"].str());
     }
     if (left.empty() || cluster.env().Now() >= deadline) return left;

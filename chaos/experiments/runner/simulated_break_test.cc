@@ -8,8 +8,8 @@
 #include <set>
 
 #include "chaos/experiments/runner/experiment_run.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
+#include "fixtures/install/applier.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -66,7 +66,7 @@ class SimulatedBreakTest : public testing::Test {
 
   void StartPod(const std::string& name, const std::string& container, const std::string& more = "") {
     ASSERT_TRUE(
-        World(cluster_)
+        fixtures::Applier(cluster_)
             .Apply(*api::ParseYaml("{apiVersion: v1, kind: Pod, metadata: {name: " + name + ", labels: {app: " + name +
                                    "}}, spec: {containers: [{name: c, " + container + "}], " + more + "}}"))
             .ok());
@@ -77,10 +77,14 @@ class SimulatedBreakTest : public testing::Test {
   void Wait(Duration time) {
     cluster_.Pump([] { return false; }, time);
   }
-  Value Pod(const std::string& name = "web") { return World(cluster_).At("/api/v1/namespaces/default/pods/" + name); }
+  Value Pod(const std::string& name = "web") {
+    return fixtures::Applier(cluster_).At("/api/v1/namespaces/default/pods/" + name);
+  }
   Value Container(const std::string& name = "web") { return Pod(name)["status"]["containerStatuses"][0]; }
   bool IsReady(const std::string& name) { return Container(name)["ready"].AsBool(); }
-  Value Usage() { return World(cluster_).At("/api/v1/nodes/node-1/proxy/stats/summary")["pods"][0]["containers"][0]; }
+  Value Usage() {
+    return fixtures::Applier(cluster_).At("/api/v1/nodes/node-1/proxy/stats/summary")["pods"][0]["containers"][0];
+  }
 
   Status Begin(const std::string& fault) {
     const Experiment experiment = OfWebPods(fault);
@@ -247,7 +251,7 @@ TEST_F(SimulatedBreakTest, TheKubeletMeasuresLoads) {
 
 TEST_F(SimulatedBreakTest, ANodeComesUnderPressure) {
   const auto has = [this](const std::string& type) {
-    const Value node = World(cluster_).At("/api/v1/nodes/node-1");
+    const Value node = fixtures::Applier(cluster_).At("/api/v1/nodes/node-1");
     return std::ranges::any_of(node["status"]["conditions"].items(), [&](const Value& condition) {
       return condition["type"].str() == type && condition["status"].str() == "True";
     });

@@ -4,8 +4,8 @@
 #include <optional>
 #include <utility>
 
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/cluster/await.h"
+#include "fixtures/install/applier.h"
 #include "fixtures/user/secrets/sources.h"
 #include "reference/base/strings.h"
 
@@ -31,9 +31,9 @@ UpgradeChecks::UpgradeChecks(fixtures::Cluster& cluster, const RunParts& run, Te
     : cluster_(cluster), run_(run), test_(std::move(test)), next_(cluster.env()) {}
 
 Status UpgradeChecks::Prepare() {
-  World world(cluster_);
+  fixtures::Applier applier(cluster_);
   for (const api::Value& object : run_.experiment.objects) {
-    auto ref = world.RefTo(object);
+    auto ref = applier.RefTo(object);
     if (!ref.ok()) return ref.status();
     const std::string space = ref->ns.empty() || ref->ns == "default" ? "" : ref->ns + "/";
     const std::string name = object["kind"].str() + " " + space + std::exchange(ref->name, "");

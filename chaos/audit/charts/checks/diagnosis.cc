@@ -171,7 +171,7 @@ class Diagnosis {
   // text of: the API server, in the Events of controllers
   void CheckEvents() {
     const Value events =
-        cluster_.Read("/api/v1/namespaces/" + workload_.ns + "/events?fieldSelector=reason%3DFailedCreate");
+        cluster_.applier().At("/api/v1/namespaces/" + workload_.ns + "/events?fieldSelector=reason%3DFailedCreate");
     std::string message;
     for (const Value& event : events["items"].items()) {
       const Value& about = event["involvedObject"];

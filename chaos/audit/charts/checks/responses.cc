@@ -202,7 +202,7 @@ Findings FindDuplicates(const Manifest& manifest) {
 
 bool IsMisspeltKind(ReleaseCluster& cluster, const Entry& entry) {
   std::vector<std::string> groups;
-  const Value served = cluster.Read("/apis");
+  const Value served = cluster.applier().At("/apis");
   for (const Value& group : served["groups"].items()) {
     if (IsBuiltInGroup(group["name"].AsString())) groups.push_back(group["name"].str());
   }

@@ -102,13 +102,13 @@ std::optional<bool> Disks::Attaches(const std::string& storage_class) {
   if (const auto stated = neighbours.provided.Attaches(is_default ? "(default)" : storage_class)) return stated;
   if (is_default) return neighbours.is_declared ? std::nullopt : std::optional(true);
   const std::string provisioner =
-      cluster_.Read(client::PathOf({client::kStorageClasses, "", storage_class, ""}))["provisioner"].str();
+      cluster_.applier().At(client::PathOf({client::kStorageClasses, "", storage_class, ""}))["provisioner"].str();
   if (provisioner == "kubernetes.io/no-provisioner") return false;
   const Entry* known = neighbours.objects.Find("CSIDriver", "", provisioner);
   const Value driver = known != nullptr ? known->object
                        : provisioner.empty()
                            ? Value()
-                           : cluster_.Read(client::PathOf({client::kCSIDrivers, "", provisioner, ""}));
+                           : cluster_.applier().At(client::PathOf({client::kCSIDrivers, "", provisioner, ""}));
   return driver.is_null() ? std::nullopt : std::optional(driver["spec"]["attachRequired"].AsBool(true));
 }
 

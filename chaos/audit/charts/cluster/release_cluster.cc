@@ -2,11 +2,9 @@
 
 #include <algorithm>
 
-#include "chaos/audit/charts/inputs/result_or.h"
 #include "fixtures/backends/cluster/await.h"
 #include "fixtures/backends/start_cluster.h"
 #include "fixtures/injection/network/network_namespace.h"
-#include "reference/api/codecs/json.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -40,10 +38,8 @@ Result<std::unique_ptr<ReleaseCluster>> ReleaseCluster::Start(const ControlPlane
   if (Status ready = started->StartControlPlane(options); !ready.ok())
     return Status(Code::kUnavailable, "cannot start the cluster: " + ready.message());
   const auto note_failure = [self = started.get()](const api::ApiStatus& error) { self->NoteFailure(error); };
-  started->applier_.emplace(*started->cluster_, fixtures::ApplierOptions{.request_timeout = kRequestTime,
-                                                                         .discovery_interval = 50ms,
-                                                                         .caches_whole_group = true,
-                                                                         .on_unreachable = note_failure});
+  started->applier_.emplace(*started->cluster_,
+                            fixtures::ApplierOptions{.request_timeout = kRequestTime, .on_unreachable = note_failure});
   using Kinds = std::map<std::string, client::Resource>;
   for (const auto& [kind, resource] : Kinds{{"Pod", client::kPods},
                                             {"Deployment", client::kDeployments},
@@ -124,7 +120,7 @@ Value ReleaseCluster::Live(const Entry& entry) {
   if (!entry.is_custom() && informers_.contains(entry.kind())) return Get(entry.kind(), entry.ns, entry.name());
   const auto resource = ResourceOf(entry.object);
   if (!resource || entry.name().empty()) return {};
-  return Read(client::PathOf({*resource, resource->namespaced ? entry.ns : "", entry.name(), ""}));
+  return applier_->At(client::PathOf({*resource, resource->namespaced ? entry.ns : "", entry.name(), ""}));
 }
 
 void ReleaseCluster::Sync() {
@@ -168,16 +164,6 @@ api::ApiResult<Value> ReleaseCluster::Await(const std::function<void(client::Obj
   auto result = fixtures::AwaitResponse(*cluster_, kRequestTime, start);
   if (!result.ok()) NoteFailure(result.error());
   return result;
-}
-
-Value ReleaseCluster::Read(const std::string& path) {
-  const auto read = Await([&](const client::ObjectDone& done) {
-    cluster_->client().Raw("GET", path, "", "application/json", "", [done](const auto& response) {
-      if (!response.ok()) return done(response.error());
-      done(response->status == 200 ? Or(api::ParseJson(response->body)) : Value());
-    });
-  });
-  return read.ok() ? *read : Value();
 }
 
 std::optional<client::Resource> ReleaseCluster::ResourceOf(const Value& object) {

@@ -60,7 +60,6 @@ class ReleaseCluster {
   std::optional<client::Resource> ResourceOf(const api::Value& object);
   // Waits for a kind whose CRD has been created.
   std::optional<client::ObjectRef> AwaitRef(const Entry& entry);
-  api::Value Read(const std::string& path);
   api::ApiResult<api::Value> Create(const client::ObjectRef& ref, const api::Value& object);
   api::ApiResult<api::Value> Patch(const client::ObjectRef& ref, const api::Value& merge_patch,
                                    const std::string& manager = "kubeproof");

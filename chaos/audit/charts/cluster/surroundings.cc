@@ -107,7 +107,7 @@ void Surroundings::AssumeKind(const std::string& api_version, const std::string&
   if (provided_.insert(ref.name).second) {
     (void)cluster_.Create({ref.resource, "", "", ""}, Obj({{"metadata", metadata}, {"spec", spec}}));
   } else {
-    const Value versions = cluster_.Read(client::PathOf(ref))["spec"]["versions"].Append(version);
+    const Value versions = cluster_.applier().At(client::PathOf(ref))["spec"]["versions"].Append(version);
     (void)cluster_.Patch(ref, Obj({{"spec", Obj({{"versions", versions}})}}));
   }
   if (cluster_.AwaitRef({.object = Obj({{"apiVersion", api_version}, {"kind", kind}})}))

@@ -10,51 +10,7 @@
 namespace kp::chaos::charts {
 namespace {
 
-using api::Obj;
 using api::Value;
-
-// Items may share a key, as the ports of two protocols do. They are then paired in their order.
-const Value& PartnerOf(const Value& list, size_t index, const Value& others, const std::string& key) {
-  static const Value kNone;
-  auto rank = std::count_if(list.items().begin(), list.items().begin() + index,
-                            [&](const Value& each) { return each[key] == list[index][key]; });
-  for (const Value& other : others.items()) {
-    if (other[key] == list[index][key] && rank-- == 0) return other;
-  }
-  return kNone;
-}
-
-Value WithRetainedKeys(const Value& patch, const Value& wanted, const api::Field* field) {
-  if (field == nullptr || !field->retain_keys || patch.empty()) return patch;
-  Value keys = Value::EmptyArray();
-  for (const auto& [key, value] : wanted.members()) {
-    if (!value.is_null()) keys = keys.Append(key.text());
-  }
-  return patch.With("$retainKeys", keys);
-}
-
-Value WithListPatch(const Value& patch, const Value& last, const Value& wanted, const Value& live,
-                    const api::Field& field) {
-  const std::string& key = field.merge_key;
-  Value items;
-  Value order = Value::EmptyArray();
-  for (size_t i = 0; i < wanted.size(); ++i) {
-    const Value& stored = PartnerOf(wanted, i, live, key);
-    const Value changes =
-        stored.is_null()
-            ? wanted[i]
-            : WithRetainedKeys(ThreeWayPatch(PartnerOf(wanted, i, last, key), wanted[i], stored, field.message),
-                               wanted[i], &field);
-    if (!changes.empty()) items = items.Append(changes.With(key, wanted[i][key]));
-    order = order.Append(Obj({{key, wanted[i][key]}}));
-  }
-  for (size_t i = 0; i < last.items().size(); ++i) {
-    if (PartnerOf(last, i, wanted, key).is_null())
-      items = items.Append(Obj({{"$patch", "delete"}, {key, last[i][key]}}));
-  }
-  if (items.is_null() && last == wanted) return patch;
-  return (items.is_null() ? patch : patch.With(field.name, items)).With("$setElementOrder/" + field.name, order);
-}
 
 Value WithPartOf(const Value& other, const Value& value, std::span<const std::string> path) {
   if (path.empty()) return other;
@@ -88,29 +44,6 @@ std::string LostBelow(const Value& wanted, const Value& live, const std::string&
 }
 
 }  // namespace
-
-// Source: k8s.io/apimachinery/pkg/util/strategicpatch, CreateThreeWayMergePatch.
-Value ThreeWayPatch(const Value& last, const Value& wanted, const Value& live, const api::Message* type) {
-  Value patch = Value::EmptyObject();
-  for (const auto& [key, value] : last.members()) {
-    if (!wanted.Has(key.text())) patch = patch.With(key.text(), nullptr);
-  }
-  for (const auto& [key, value] : wanted.members()) {
-    const api::Field* field = type == nullptr ? nullptr : type->FindField(key.text());
-    const Value& stored = live.Get(key);
-    if (value.is_object() && stored.is_object()) {
-      const bool is_message = field != nullptr && field->shape == api::FieldShape::kSingle;
-      const Value changes = WithRetainedKeys(
-          ThreeWayPatch(last.Get(key), value, stored, is_message ? field->message : nullptr), value, field);
-      if (!changes.empty()) patch = patch.With(key.text(), changes);
-    } else if (value.is_array() && stored.is_array() && field != nullptr && !field->merge_key.empty()) {
-      patch = WithListPatch(patch, last.Get(key), value, stored, *field);
-    } else if (value != stored) {
-      patch = patch.With(key.text(), value);
-    }
-  }
-  return patch;
-}
 
 Value WithIgnoredOf(const Value& other, const Entry& entry, const std::vector<IgnoredField>& ignored) {
   const auto fits = [](const std::string& wanted, const std::string& given) {

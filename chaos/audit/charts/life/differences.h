@@ -1,4 +1,4 @@
-// What `kubectl apply` sends for an object that exists, and what Argo CD compares.
+// The differences between a manifest and a stored object, as Flux and Argo CD see them.
 #pragma once
 
 #include <string>
@@ -9,11 +9,6 @@
 #include "reference/api/schema.h"
 
 namespace kp::chaos::charts {
-
-// Sets what differs from `live`, and removes what only `last` has. It is a strategic merge patch of `type`, or a JSON
-// merge patch if that is null.
-api::Value ThreeWayPatch(const api::Value& last, const api::Value& wanted, const api::Value& live,
-                         const api::Message* type);
 
 // Returns the entry's object, in which the ignored fields are those of `other`.
 api::Value WithIgnoredOf(const api::Value& other, const Entry& entry, const std::vector<IgnoredField>& ignored);

@@ -177,8 +177,8 @@ class Helm : public Installer {
         std::any_of(writes.begin() + static_cast<ptrdiff_t>(seen_writes_), writes.end(), may_be_revision);
     seen_writes_ = writes.size();
     if (!has_news) return;
-    const Value secret = cluster_.Read("/api/v1/namespaces/" + options_.ns + "/secrets/sh.helm.release.v1." +
-                                       options_.release + ".v" + std::to_string(revision_ + 1));
+    const Value secret = cluster_.applier().At("/api/v1/namespaces/" + options_.ns + "/secrets/sh.helm.release.v1." +
+                                               options_.release + ".v" + std::to_string(revision_ + 1));
     if (secret.is_null()) return;
     ++revision_;
     const auto stored = ParseStoredRelease(secret);

@@ -42,7 +42,6 @@ bool WantsValues(const std::string& error);
 // `scratch` is a directory of its own.
 Result<std::unique_ptr<Installer>> MakeHelm(ReleaseCluster& cluster, Surroundings& surroundings,
                                             const Deployment& deployment, const std::string& scratch);
-std::unique_ptr<Installer> MakeApplier(ReleaseCluster& cluster, Surroundings& surroundings,
-                                       const Deployment& deployment);
+std::unique_ptr<Installer> MakeSync(ReleaseCluster& cluster, Surroundings& surroundings, const Deployment& deployment);
 
 }  // namespace kp::chaos::charts

@@ -106,7 +106,7 @@ class Life {
     if (Status started = surroundings_->nodes().Start(); !started.ok()) return started;
     if (Status applied = ApplyPlatform(); !applied.ok()) return applied;
     if (release.current.form != Version::Form::kChart) {
-      installer_ = MakeApplier(*cluster_, *surroundings_, release.deployment);
+      installer_ = MakeSync(*cluster_, *surroundings_, release.deployment);
       return Status::Ok();
     }
     auto helm = MakeHelm(*cluster_, *surroundings_, release.deployment, NewDirectoryIn(options_.scratch));
@@ -119,7 +119,7 @@ class Life {
     constexpr Duration kToTakeEffect = 3s;
     const Manifest& platform = options_.platform.manifest;
     if (platform.entries.empty()) return Status::Ok();
-    const Applied applied = MakeApplier(*cluster_, *surroundings_, {})->Install(options_.platform);
+    const Applied applied = MakeSync(*cluster_, *surroundings_, {})->Install(options_.platform);
     if (applied.has_failed) {
       const auto failure = std::ranges::find_if(applied.findings, &Finding::fails);
       return {Code::kInvalidArgument,

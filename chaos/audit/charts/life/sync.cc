@@ -1,4 +1,4 @@
-// Applies manifests as kubectl, Flux or Argo CD do.
+// The sync of a release by kubectl, Flux or Argo CD: its order, hooks and pruning, and the method for each object.
 #include <algorithm>
 
 #include "chaos/audit/charts/checks/changes.h"
@@ -41,9 +41,9 @@ bool IsDueToStandIn(const Entry& entry, const Write& refused) {
   return entry.kind() == "Secret" || entry.is_custom() || refused.status != 422 || QuotesStandIn(message);
 }
 
-class Applier : public Installer {
+class Sync : public Installer {
  public:
-  Applier(ReleaseCluster& cluster, Surroundings& surroundings, Deployment deployment)
+  Sync(ReleaseCluster& cluster, Surroundings& surroundings, Deployment deployment)
       : cluster_(cluster), surroundings_(surroundings), deployment_(std::move(deployment)) {}
 
   Applied Install(const Version& version) override {
@@ -215,46 +215,37 @@ class Applier : public Installer {
     return known;
   }
 
-  Write Send(client::ObjectRef ref, const Entry& entry) {
-    const Value live = entry.name().empty() ? Value() : cluster_.Read(client::PathOf(ref));
-    if (!live.is_null() && IsFlux() && HasFluxSwitch(entry, "ssa", "ifnotpresent")) return {.status = 200};
-    Value wanted = !live.is_null() && deployment_.respects_ignored ? WithIgnoredOf(live, entry, deployment_.ignored)
-                                                                   : entry.object;
-    if (IsFlux() && !deployment_.is_for_helm) wanted = Normalized(entry);
+  fixtures::ApplyOptions OptionsFor(const Entry& entry) const {
+    using enum fixtures::ApplyMethod;
     const bool replaces = deployment_.replaces || (IsArgo() && IsAnnotated(entry, kSyncOptions, "Replace=true"));
-    if (IsServerSide(entry) && !replaces && !entry.name().empty())
-      return Request({"PATCH", client::PathOf(ref), api::ToJson(wanted)}, "application/apply-patch+yaml", entry);
-    if (!replaces && api::ToJson(wanted).size() > kMostAnnotationBytes && !deployment_.is_for_helm) {
+    const auto last = applied_.find(IdOf(entry));
+    return {.method = replaces                                       ? kReplace
+                      : IsServerSide(entry) && !entry.name().empty() ? kServerSide
+                                                                     : kClientSide,
+            .field_manager = "kubectl",
+            .field_validation = IsArgo() || deployment_.is_for_helm ? "Warn" : "Strict",
+            .last_applied = last == applied_.end() ? Value() : last->second.object};
+  }
+
+  Write Send(const client::ObjectRef& ref, const Entry& entry) {
+    const bool keeps_live = IsFlux() && HasFluxSwitch(entry, "ssa", "ifnotpresent");
+    const bool needs_live = keeps_live || (deployment_.respects_ignored && !deployment_.ignored.empty());
+    const Value live = needs_live && !entry.name().empty() ? cluster_.applier().At(client::PathOf(ref)) : Value();
+    if (!live.is_null() && keeps_live) return {.status = 200};
+    Value wanted = live.is_null() ? entry.object : WithIgnoredOf(live, entry, deployment_.ignored);
+    if (IsFlux() && !deployment_.is_for_helm) wanted = Normalized(entry);
+    const fixtures::ApplyOptions options = OptionsFor(entry);
+    const bool is_by_kubectl = options.method == fixtures::ApplyMethod::kClientSide && !deployment_.is_for_helm;
+    if (is_by_kubectl && api::ToJson(wanted).size() > kMostAnnotationBytes) {
       Refuse(entry.Found("refused", "client-side apply fails, because its copy in an annotation exceeds 256 KiB", "",
                          "Use server-side apply.", OfMethod()));
     }
-    if (live.is_null()) ref.name = "";
-    if (live.is_null()) return Request({"POST", client::PathOf(ref), api::ToJson(wanted)}, "application/json", entry);
-    if (replaces) {
-      const Value whole = wanted.With({"metadata", "resourceVersion"}, live["metadata"]["resourceVersion"]);
-      return Request({"PUT", client::PathOf(ref), api::ToJson(whole)}, "application/json", entry);
-    }
-    const api::Kind* kind = api::BuiltinRegistry().KindOf(wanted);
-    const auto last = applied_.find(IdOf(entry));
-    const Value patch = ThreeWayPatch(last == applied_.end() ? Value() : last->second.object, wanted, live,
-                                      kind == nullptr ? nullptr : kind->message);
-    if (patch.empty()) return {.status = 200};
-    return Request({"PATCH", client::PathOf(ref), api::ToJson(patch)},
-                   kind == nullptr ? "application/merge-patch+json" : "application/strategic-merge-patch+json", entry);
-  }
-
-  Write Request(Write write, const std::string& type, const Entry& entry) {
-    const bool is_apply = type.ends_with("yaml");
-    const std::string query = std::string("?fieldManager=kubectl&fieldValidation=") +
-                              (IsArgo() || deployment_.is_for_helm ? "Warn" : "Strict") +
-                              (is_apply ? "&force=true" : "");
-    const auto response = cluster_.applier().Send(write.method, write.path + query, type, write.body);
-    write.status = response.ok() ? response->status : response.error().code();
-    if (!response.ok()) return write;
+    const auto [method, path, body, response] = cluster_.applier().Apply(ref, wanted, options);
+    Write write{method, path, body, response.ok() ? response->status : response.error().code()};
+    if (!response.ok() || method == "GET") return write;
     for (const std::string_view warning : response->headers.All("warning")) write.warnings.emplace_back(warning);
     if (write.status >= 400) write.refusal = response->body;
-    if (write.status < 400 && write.method == "PATCH" && !is_apply && write.warnings.empty() &&
-        !deployment_.is_for_helm)
+    if (is_by_kubectl && method == "PATCH" && write.status < 400 && write.warnings.empty())
       CheckStored(entry, Or(api::ParseJson(response->body)));
     return write;
   }
@@ -331,9 +322,8 @@ class Applier : public Installer {
 
 }  // namespace
 
-std::unique_ptr<Installer> MakeApplier(ReleaseCluster& cluster, Surroundings& surroundings,
-                                       const Deployment& deployment) {
-  return std::make_unique<Applier>(cluster, surroundings, deployment);
+std::unique_ptr<Installer> MakeSync(ReleaseCluster& cluster, Surroundings& surroundings, const Deployment& deployment) {
+  return std::make_unique<Sync>(cluster, surroundings, deployment);
 }
 
 }  // namespace kp::chaos::charts

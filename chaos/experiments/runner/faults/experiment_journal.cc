@@ -7,10 +7,10 @@
 
 #include "chaos/agent/orders.h"
 #include "chaos/experiments/runner/faults/object_edits.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/awaited_call.h"
 #include "fixtures/backends/cluster/await.h"
 #include "fixtures/backends/cluster/run_lease.h"
+#include "fixtures/install/applier.h"
 #include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/client/resources.h"
@@ -27,7 +27,7 @@ constexpr int kNumberLength = 8;
 
 // What is there belongs to somebody else, and would be deleted in the end.
 Status CheckIsNew(fixtures::Cluster& cluster, const Value& object) {
-  const auto ref = World(cluster).RefTo(object);
+  const auto ref = fixtures::Applier(cluster).RefTo(object);
   // Of a kind that the experiment itself defines.
   if (ref.status().code() == Code::kNotFound) return Status::Ok();
   if (!ref.ok()) return ref.status();
@@ -60,7 +60,7 @@ Result<std::vector<client::ObjectRef>> EditedBy(fixtures::Cluster& cluster, cons
                                                 const std::string& owner) {
   std::vector<client::ObjectRef> refs;
   if (fault.kind == FaultKind::kChangeObject) {
-    const auto ref = World(cluster).RefTo(fault.object);
+    const auto ref = fixtures::Applier(cluster).RefTo(fault.object);
     if (ref.ok()) refs.push_back(*ref);
     return refs;
   }
@@ -236,15 +236,15 @@ Status Undo(fixtures::Cluster& cluster, const OpenRun& run) {
     if (Status opened = UncordonNodes(cluster, run.number); !opened.ok()) return opened;
   }
   if (Status restored = UndoEdits(cluster, run); !restored.ok()) return restored;
-  World world(cluster);
+  fixtures::Applier applier(cluster);
   for (const TrafficSpec& traffic : run.experiment.traffic) {
     const Value metadata = api::Obj({{"name", traffic.PodName(run.number)}, {"namespace", traffic.ns}});
     const Value pod = api::Obj({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", metadata}});
-    if (Status deleted = world.Delete(pod); !deleted.ok()) return deleted;
+    if (Status deleted = applier.Delete(pod); !deleted.ok()) return deleted;
   }
   const std::vector<Value>& objects = run.experiment.objects;
   for (size_t left = objects.size(); left > 0; --left) {
-    if (Status deleted = world.Delete(objects[left - 1]); !deleted.ok()) return deleted;
+    if (Status deleted = applier.Delete(objects[left - 1]); !deleted.ok()) return deleted;
   }
   const auto closed = AwaitCall(cluster, [&](client::ObjectDone done) {
     cluster.client().Delete(JournalOf(run.number, run.ns), {}, std::move(done));

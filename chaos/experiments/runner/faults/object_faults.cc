@@ -9,9 +9,9 @@
 #include "chaos/experiments/runner/faults/experiment_journal.h"
 #include "chaos/experiments/runner/faults/object_edits.h"
 #include "chaos/experiments/runner/faults/shortfall.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/drain.h"
 #include "fixtures/backends/node_pods.h"
+#include "fixtures/install/applier.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
@@ -96,9 +96,9 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
                           .on_answer = std::bind_front(&Work::OnEvicted, this)}) {
     if (!fault_.of_one()) return;
     // Nothing may pump once the fault begins.
-    World world(cluster_);
+    fixtures::Applier applier(cluster_);
     for (const Value& object : fault_.recreated.empty() ? std::vector{fault_.object} : fault_.recreated) {
-      refs_.push_back(world.RefTo(object));
+      refs_.push_back(applier.RefTo(object));
     }
   }
 

@@ -4,7 +4,7 @@
 
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/cluster/workload_status.h"
-#include "chaos/hunt/operators/world.h"
+#include "fixtures/install/applier.h"
 #include "reference/client/resources.h"
 
 namespace kp::chaos {
@@ -57,7 +57,7 @@ class RolloutBreak : public BreakAtWork {
         radius_(ground.radius),
         may_be_blocked_for_(ground.may_be_blocked_for),
         kind_(fault.object["kind"].str()),
-        ref_(World(cluster_).RefTo(fault.object)),
+        ref_(fixtures::Applier(cluster_).RefTo(fault.object)),
         next_(cluster_.env()) {}
 
   void Begin(Duration, Completion<Result<std::string>> done) override {

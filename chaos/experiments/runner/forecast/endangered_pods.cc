@@ -12,9 +12,9 @@
 #include "chaos/experiments/runner/forecast/object_forecast.h"
 #include "chaos/experiments/runner/forecast/patch_effects.h"
 #include "chaos/experiments/runner/forecast/pod_data.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/awaited_call.h"
 #include "fixtures/backends/node_pods.h"
+#include "fixtures/install/applier.h"
 #include "reference/api/selectors/toleration.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -37,7 +37,7 @@ size_t UnavailableInRollout(const Value& workload, const std::string& kind, size
 
 // For a restart-workload or a change-object.
 Result<EndangeredPods> PodsOfWorkload(const ObjectFault& fault, fixtures::Cluster& cluster) {
-  const auto ref = World(cluster).RefTo(fault.object);
+  const auto ref = fixtures::Applier(cluster).RefTo(fault.object);
   const auto workload = ref.ok() ? FetchObject(cluster, *ref) : ref.status();
   if (!workload.ok()) return workload.status();
   const std::string kind = fault.object["kind"].str();

@@ -10,7 +10,7 @@
 #include "chaos/experiments/runner/forecast/endangered_pods.h"
 #include "chaos/experiments/runner/forecast/patch_effects.h"
 #include "chaos/experiments/runner/forecast/pod_data.h"
-#include "chaos/hunt/operators/world.h"
+#include "fixtures/install/applier.h"
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
 #include "reference/client/resources.h"
@@ -99,9 +99,9 @@ Status CheckScalesNothing(const Value& object, fixtures::Cluster& cluster) {
   if (target.is_null()) return Status::Ok();
   const Value metadata =
       api::Obj({{"name", target["name"]}, {"namespace", object["metadata"]["namespace"].AsString("default")}});
-  const auto ref = World(cluster).RefTo(api::Obj({{"apiVersion", target["apiVersion"].AsString("apps/v1")},
-                                                  {"kind", target["kind"].AsString("Deployment")},
-                                                  {"metadata", metadata}}));
+  const auto ref = fixtures::Applier(cluster).RefTo(api::Obj({{"apiVersion", target["apiVersion"].AsString("apps/v1")},
+                                                              {"kind", target["kind"].AsString("Deployment")},
+                                                              {"metadata", metadata}}));
   if ((ref.ok() ? FetchObject(cluster, *ref).status() : ref.status()).code() == Code::kNotFound) return Status::Ok();
   return {Code::kFailedPrecondition, "the " + object["kind"].str() + " " + object["metadata"]["name"].str() +
                                          " of spec.objects would scale your workload " + target["name"].str() +

@@ -6,8 +6,8 @@
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/forecast/endangered_pods.h"
 #include "chaos/experiments/runner/forecast/patch_effects.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
+#include "fixtures/install/applier.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/views/pod.h"
 #include "reference/client/resources.h"
@@ -67,7 +67,7 @@ class HarmForecast : public testing::Test {
              ", metadata: {name: db}, spec: {selector: {matchLabels: {app: db}}, template: {"
              "metadata: {labels: {app: db}}, spec: {" +
              pod + " containers: [{" + container + " name: db, image: busybox, command: [sleep, '9999']}]}}}}");
-    ASSERT_TRUE(World(cluster_).Apply(workload).ok());
+    ASSERT_TRUE(fixtures::Applier(cluster_).Apply(workload).ok());
     ASSERT_TRUE(PollCluster(cluster_, 1min, [this] {
       const auto pods = FetchList(cluster_, client::kPods, "default");
       return pods.ok() && !pods->empty() && api::PodView(pods->front()).IsReady();

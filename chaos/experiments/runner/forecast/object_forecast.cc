@@ -4,9 +4,9 @@
 
 #include "chaos/experiments/runner/cluster/workload_status.h"
 #include "chaos/experiments/runner/faults/object_faults.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/backends/awaited_call.h"
 #include "fixtures/backends/node_pods.h"
+#include "fixtures/install/applier.h"
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
 #include "reference/client/resources.h"
@@ -77,7 +77,7 @@ Status CheckTargets(const PlannedBreak& planned, const Experiment& experiment, f
   }
   if (MayAppearLater(planned, experiment)) return Status::Ok();
   if (fault.of_one()) {
-    const auto ref = World(cluster).RefTo(fault.object);
+    const auto ref = fixtures::Applier(cluster).RefTo(fault.object);
     if (!ref.ok()) return ref.status();
     const auto object =
         AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(*ref, std::move(done)); });

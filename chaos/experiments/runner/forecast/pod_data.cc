@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "chaos/hunt/operators/world.h"
+#include "fixtures/install/applier.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
 
@@ -169,7 +169,7 @@ Value PodContexts::ControllerOf(const Value& object) {
 }
 
 const Value& PodContexts::Read(const std::string& path) {
-  if (!answers_.contains(path)) answers_[path] = World(cluster_).At(path);
+  if (!answers_.contains(path)) answers_[path] = fixtures::Applier(cluster_).At(path);
   return answers_[path];
 }
 

@@ -6,8 +6,8 @@
 
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/cluster/workload_status.h"
-#include "chaos/hunt/operators/world.h"
 #include "fixtures/clients/dns_client.h"
+#include "fixtures/install/applier.h"
 #include "fixtures/user/secrets/command_line.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -73,7 +73,7 @@ Status Inquiry::Prepare() {
     return server.status();
   }
   if (!probe_.object.is_null()) {
-    const auto ref = World(cluster_).RefTo(probe_.object);
+    const auto ref = fixtures::Applier(cluster_).RefTo(probe_.object);
     if (!ref.ok()) return {ref.status().code(), probe_.name + ": " + ref.status().message()};
     target_ =
         client::PathOf(*ref) + (probe_.selector.empty() ? "" : "?labelSelector=" + PercentEncode(probe_.selector));

@@ -55,7 +55,7 @@ std::vector<Value> BystandersOf(const Value& created, const std::string& owner) 
 }
 
 void Bystanders::Create(const std::vector<Value>& objects) {
-  World& world = cluster_.place().world();
+  fixtures::Applier& world = cluster_.place().world();
   for (const Value& bystander : objects) {
     const Value& ns = bystander["metadata"]["namespace"];
     const Value owner = Obj(

@@ -84,7 +84,7 @@ Status Disturber::Hold(const Value& object) {
 std::string Disturber::Begin(const TimedApiFault& planned) {
   const Value object = object_ = Find(planned.target);
   if (object.is_null()) return "";
-  World& world = cluster_.world();
+  fixtures::Applier& world = cluster_.world();
   const Disturbance kind = planned.disturbance;
   Status status = kind == Disturbance::kStuckDeletion ? Hold(object) : Status::Ok();
   if (kind == Disturbance::kEditObject) {

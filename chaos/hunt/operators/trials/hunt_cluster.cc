@@ -98,7 +98,7 @@ Status HuntCluster::Begin(const Mirror::OnChange& on_change) {
   auto cluster = fixtures::StartCluster<fixtures::ProcessCluster>(std::move(options), {.timeout = kClusterTime});
   if (!cluster.ok()) return {Code::kUnavailable, cluster.status().message()};
   cluster_ = std::move(*cluster);
-  world_ = std::make_unique<World>(*cluster_);
+  world_ = std::make_unique<fixtures::Applier>(*cluster_, fixtures::ApplierOptions{.field_manager = "hunt"});
   mirror_ =
       std::make_unique<Mirror>(env(), cluster_->client(), [=, this](const std::string& plural, const Value& object) {
         if (plural == kClaims) OfferStorageClass(object["spec"]["storageClassName"].str(), false);

@@ -10,7 +10,7 @@
 #include "chaos/hunt/operators/hunted_operator.h"
 #include "chaos/hunt/operators/trials/mirror.h"
 #include "chaos/hunt/operators/trials/scenario.h"
-#include "chaos/hunt/operators/world.h"
+#include "fixtures/install/applier.h"
 #include "reference/runtime/posix/posix_env.h"
 
 namespace kp::fixtures {
@@ -43,7 +43,7 @@ class HuntCluster {
 
   fixtures::Cluster& cluster() const;
   runtime::posix::PosixEnv& env() const;
-  World& world() const { return *world_; }
+  fixtures::Applier& world() const { return *world_; }
   Mirror& mirror() const { return *mirror_; }
   const std::string& directory() const;
   client::KubeClientOptions AdminOptions() const;
@@ -83,7 +83,7 @@ class HuntCluster {
   bool has_failed_job_ = false;
   std::unique_ptr<fixtures::GuardedFolder> scratch_;
   std::unique_ptr<fixtures::ProcessCluster> cluster_;
-  std::unique_ptr<World> world_;
+  std::unique_ptr<fixtures::Applier> world_;
   std::unique_ptr<Mirror> mirror_;
   std::set<std::string> storage_classes_;
   std::set<std::string> namespaces_;
