@@ -5,6 +5,7 @@
 #include "chaos/agent/host/host_names.h"
 #include "chaos/agent/host/node_load.h"
 #include "chaos/experiments/host/generator/steady_load.h"
+#include "chaos/experiments/runner/traffic/traffic_log.h"
 #include "fixtures/user/secrets/sources.h"
 #include "reference/base/network_error.h"
 #include "reference/base/strings.h"
@@ -22,6 +23,8 @@ constexpr Duration kSearchPause = 500ms;
 constexpr Duration kSearchPoll = 5ms;
 constexpr size_t kMostRedirects = 3;
 constexpr size_t kLongestError = 300;
+constexpr int64_t kMostResultCharacters = 500;
+constexpr int64_t kNewConnectionsPerSecond = 250;
 
 // Returns the path that a redirect leads to, or "" if it leads to another server.
 std::string PathOfRedirect(std::string_view location, const TrafficRequest& request, const std::string& host) {
@@ -30,6 +33,28 @@ std::string PathOfRedirect(std::string_view location, const TrafficRequest& requ
   const bool is_clean = std::ranges::all_of(location, [](char c) { return c > ' ' && c < 127; });
   const bool is_path = location.starts_with('/') && !location.starts_with("//");
   return is_clean && is_path ? std::string(location.substr(0, location.find('#'))) : "";
+}
+
+void AddResult(const CallResult& result, Duration at, int64_t rate, TrafficBatch& batch) {
+  batch.pause = std::max(batch.pause, at - batch.to);
+  batch.to = at;
+  const char mark = result.error.empty() ? '.' : 'x';
+  const int64_t place = batch.requests++ * std::min(rate, kMostResultCharacters) / rate;
+  if (place == std::ssize(batch.results)) batch.results += mark;
+  if (batch.results.back() != mark) batch.results.back() = 'p';
+  if (result.error.empty()) {
+    batch.slowest = std::max(batch.slowest, result.latency);
+    batch.latencies.Add(result.latency);
+    batch.bytes += result.bytes;
+    batch.redirects += result.is_redirect ? 1 : 0;
+    return;
+  }
+  if (batch.failed++ == 0) {
+    batch.error = result.error;
+    batch.timed_out = result.timed_out;
+  }
+  batch.cut += result.is_cut ? 1 : 0;
+  batch.rejected += result.status != 0 && !result.is_unknown ? 1 : 0;
 }
 
 class Generator : public runtime::Actor {
@@ -151,11 +176,28 @@ class Generator : public runtime::Actor {
 
   void Run() {
     if (settings_.requests.size() > 1 || request_.may_be_redirected) print_(TrafficLog::LineOf(request_));
-    load_.emplace(env_, settings_, *caller_, addresses_, [this](TrafficBatch batch) {
-      batch.error = Shown(batch.error);
-      batch.load = node_load_.PerCpu();
-      print_(batch.ToLine());
-    });
+    load_.emplace(env_, SteadyLoad::Options{.rate = static_cast<double>(settings_.rate),
+                                            .timeout = settings_.timeout,
+                                            .start = std::bind_front(&Generator::Send, this),
+                                            .on_result = std::bind_front(&Generator::Record, this)});
+  }
+
+  std::unique_ptr<TrafficCall> Send(int64_t number) {
+    const int64_t every = std::max<int64_t>(2, settings_.rate / kNewConnectionsPerSecond);
+    const bool is_new = settings_.connections == "new" || (settings_.connections == "both" && number % every == 0);
+    const int64_t turn = is_new ? number - persistent_ : persistent_++;
+    const int64_t count = std::ssize(addresses_);
+    const int64_t clients = std::max<int64_t>(settings_.clients / count, 1);
+    return caller_->Start(addresses_[static_cast<size_t>(turn % count)],
+                          is_new ? std::nullopt : std::optional(turn / count % clients));
+  }
+
+  void Record(Duration at, const CallResult& result) {
+    AddResult(result, at, settings_.rate, batch_);
+    if (batch_.requests < settings_.rate) return;
+    batch_.error = Shown(batch_.error);
+    batch_.load = node_load_.PerCpu();
+    print_(std::exchange(batch_, {.from = at, .to = at}).ToLine());
   }
 
   // It keeps running, because the runner reads only the log of a ready pod.
@@ -182,6 +224,8 @@ class Generator : public runtime::Actor {
   TrafficRequest request_;
   std::unique_ptr<TrafficCaller> caller_;
   std::unique_ptr<TrafficCall> call_;
+  int64_t persistent_ = 0;  // the calls that have used a persistent connection
+  TrafficBatch batch_;
   std::optional<SteadyLoad> load_;
   NodeLoad node_load_;
   runtime::Timer look_up_;

@@ -1,22 +1,34 @@
-// An open loop: requests are sent at a fixed rate, whether or not earlier ones have returned.
+// The open-loop load generator, which the traffic pod and Python's `traffic` both use. It starts calls at a fixed rate,
+// whether or not earlier ones have returned.
 #pragma once
 
 #include <deque>
 #include <functional>
 #include <memory>
-#include <string>
-#include <vector>
 
 #include "chaos/experiments/host/generator/caller.h"
-#include "chaos/experiments/runner/traffic/traffic_log.h"
 
 namespace kp::chaos {
 
 class SteadyLoad {
  public:
-  // The owner keeps `addresses` up to date. Batches are reported in order, once all their requests have ended.
-  SteadyLoad(runtime::Env& env, const GeneratorSettings& settings, TrafficCaller& caller,
-             const std::vector<std::string>& addresses, std::function<void(TrafficBatch)> report);
+  struct Options {
+    double rate = 1;        // calls per second
+    Duration timeout = 3s;  // a call without a result expires after this time
+    Duration delay = {};    // before the first call
+    // Starts the call with this number. The first number is 0.
+    std::function<std::unique_ptr<TrafficCall>(int64_t number)> start;
+    // Receives each result in the order of sending, with the time of its call since the load was created.
+    std::function<void(Duration at, const CallResult&)> on_result;
+  };
+
+  // Destroying the load cancels the calls that are in flight.
+  SteadyLoad(runtime::Env& env, Options options);
+
+  // Starts no further call. Those that are in flight still get their results.
+  void Stop() { is_stopped_ = true; }
+  // Returns true once the load has been stopped and all results have been reported.
+  bool is_drained() const { return is_stopped_ && open_.empty(); }
 
  private:
   struct OpenCall {
@@ -25,23 +37,17 @@ class SteadyLoad {
   };
 
   void Tick();
-  void Send();
-  void Record(const TrafficCall& call);
 
   runtime::Env& env_;
-  const GeneratorSettings& settings_;
-  TrafficCaller& caller_;
-  const std::vector<std::string>& addresses_;
-  const std::function<void(TrafficBatch)> report_;
+  const Options options_;
   const Time start_;
   Time ticked_;
   // The time since the start without the pauses of this process, so that a pause neither fails requests nor is followed
   // by a burst.
   Duration awake_{};
   int64_t sent_ = 0;
-  int64_t persistent_ = 0;  // of those
+  bool is_stopped_ = false;
   std::deque<OpenCall> open_;
-  TrafficBatch batch_;
   runtime::Timer next_;
 };
 
