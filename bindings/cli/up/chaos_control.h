@@ -7,8 +7,8 @@
 #include <memory>
 #include <optional>
 
+#include "chaos/agent/host/local_agents.h"
 #include "chaos/api/forwarded_api.h"
-#include "chaos/experiments/host/local_agents.h"
 #include "fixtures/control/control.h"
 
 namespace kp::cli {

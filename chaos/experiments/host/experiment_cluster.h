@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "chaos/agent/host/local_agents.h"
 #include "chaos/api/broken_api.h"
-#include "chaos/experiments/host/local_agents.h"
 #include "chaos/experiments/host/program_door.h"
 #include "chaos/experiments/runner/plan/experiment.h"
 #include "fixtures/backends/cluster/cluster.h"

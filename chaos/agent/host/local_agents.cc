@@ -1,4 +1,4 @@
-#include "chaos/experiments/host/local_agents.h"
+#include "chaos/agent/host/local_agents.h"
 
 #include <unistd.h>
 
