@@ -116,7 +116,7 @@ ARROWS: dict[str, list[str]] = {
                     "reference/runtime", "fixtures"],
     "chaos/agent/host": ["chaos/agent", BASE, "reference/api", "reference/containers", "reference/containers/kernel",
                          "reference/containers/traced", "reference/addons/dns", "reference/proxy",
-                         "reference/proxy/kernel", "fixtures"],
+                         "reference/proxy/kernel", "reference/client", "fixtures", "fixtures/install"],
     "chaos/experiments": [*FOR_EXPERIMENTS, *RUNNER],
     "chaos/experiments/runner/cluster": FOR_EXPERIMENTS,
     "chaos/experiments/runner/plan": FOR_EXPERIMENTS,

@@ -79,10 +79,7 @@ Status RemoteFaults::Open(fixtures::Cluster& cluster, const ClusterShape& shape)
   if (const auto orders = chaos::OwnOrders(cluster, number); !orders.ok()) return orders.status();
   if (const std::string trouble = AwaitHealth(cluster, menu_); !trouble.empty())
     return {Code::kFailedPrecondition, "--faults needs a healthy control plane, but " + trouble};
-  std::vector<std::string> flags = {"--run-id=" + number, std::string("--namespace=") + kJournalNamespace};
-  if (!shape.kubeconfig.empty()) flags.push_back("--kubeconfig=" + shape.kubeconfig);
-  if (!shape.context.empty()) flags.push_back("--context=" + shape.context);
-  guard_.emplace(flags);
+  guard_.emplace(Ground{.kubeconfig = shape.kubeconfig, .context = shape.context}, number, kJournalNamespace);
   Result<chaos::OpenRun> run = chaos::OpenJournal(cluster, menu_.experiment, number, kJournalNamespace);
   if (!run.ok()) return run.status();
   run_ = std::move(*run);

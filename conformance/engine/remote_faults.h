@@ -31,7 +31,7 @@ class RemoteFaults {
  private:
   const chaos::FaultMenu menu_;
   std::optional<chaos::OpenRun> run_;
-  std::optional<UndoGuard> guard_;
+  std::optional<chaos::UndoGuard> guard_;
   std::optional<chaos::StopListener> listener_;
 };
 

@@ -29,7 +29,7 @@ Status CheckValuesAreGiven(const std::vector<char*>& words) {
 }
 
 // `given` is the value of --backend.
-Status ChooseBackend(const std::string& given, Ground& ground) {
+Status ChooseBackend(const std::string& given, ClusterFlags& ground) {
   const bool is_stock = ground.stock_flags.given();
   if (is_stock && (given == "sim" || ground.foreign())) {
     return {Code::kInvalidArgument, "--kubernetes works only with --backend process"};
@@ -151,7 +151,7 @@ Result<ChaosFlags> ParseChaosFlags(int argc, char** argv) {
   if (flags.new_seed && raw.seed != 0) return WrongUsage("--seed and --new-seed cannot be used together");
   flags.trial.seed = static_cast<uint64_t>(raw.seed);
   if (Status used = CheckFlagsOf(action, parser, flags); !used.ok()) return used;
-  Ground& ground = flags.trial.ground;
+  ClusterFlags& ground = flags.trial.ground;
   if (Status chosen = ChooseBackend(raw.backend, ground); !chosen.ok()) return chosen;
   if (!ground.etcd.empty() && (ground.backend != "process" || ground.foreign() || !flags.conform.empty())) {
     return WrongUsage("--etcd needs --backend process, and cannot be used with --kubeconfig or --conform");

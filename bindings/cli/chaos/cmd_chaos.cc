@@ -7,7 +7,6 @@
 #include "bindings/cli/chaos/chaos_flags.h"
 #include "bindings/cli/chaos/combined_report.h"
 #include "bindings/cli/chaos/experiment_trial.h"
-#include "bindings/cli/chaos/object_fields.h"
 #include "bindings/cli/chaos/open_runs.h"
 #include "bindings/cli/chaos/workload_commands.h"
 #include "bindings/cli/chaos/write_objects.h"
@@ -17,8 +16,6 @@
 #include "bindings/cli/subcommand.h"
 #include "chaos/experiments/host/experiment_file.h"
 #include "chaos/experiments/host/local_runs.h"
-#include "chaos/experiments/runner/experiment_run.h"
-#include "chaos/experiments/runner/forecast/experiment_plan.h"
 #include "chaos/experiments/runner/plan/coverage.h"
 #include "chaos/experiments/runner/plan/experiment_library.h"
 #include "chaos/experiments/runner/plan/fault_support.h"
@@ -34,29 +31,13 @@ namespace {
 
 using chaos::Experiment;
 
-Result<Experiment> WithOnly(const std::vector<std::string>& names, const Experiment& experiment) {
-  std::vector<std::string> known;
-  std::vector<chaos::PlannedBreak> kept;
-  for (const chaos::PlannedBreak& fault : experiment.faults) {
-    known.push_back(fault.name);
-    if (std::ranges::count(names, fault.name) + std::ranges::count(names, fault.fault()) > 0) kept.push_back(fault);
-  }
-  for (const std::string& name : names) {
-    if (std::ranges::any_of(kept, [&](const auto& fault) { return fault.name == name || fault.fault() == name; }))
-      continue;
-    return Status(Code::kInvalidArgument,
-                  "--only: " + experiment.name + " has no fault " + Quote(name) + "; it has " + Join(known, ", "));
-  }
-  return Experiment::FromValue(experiment.With(kept, experiment.seed));
-}
-
 // Somebody else's cluster is broken by the agents of its nodes.
 Result<Experiment> ReadFor(const ChaosFlags& flags, const std::string& name) {
   const Ground& ground = flags.trial.ground;
   Result<Experiment> experiment = ReadExperiment(name, flags.targets);
   if (experiment.ok() && !flags.trial.target.empty()) experiment = PointedAt(flags.trial.target, ground, *experiment);
   if (experiment.ok()) experiment = InNamespaceOf(ground, *experiment);
-  if (experiment.ok() && !flags.only.empty()) experiment = WithOnly(flags.only, *experiment);
+  if (experiment.ok() && !flags.only.empty()) experiment = WithOnlyFaults(flags.only, *experiment);
   if (!experiment.ok()) return experiment;
   experiment->allows_data_loss |= flags.allow_data_loss;
   if (ground.foreign()) {
@@ -142,17 +123,16 @@ int Plan(const ChaosFlags& flags) {
   for (const std::string& name : flags.experiments) {
     auto experiment = ReadFor(flags, name);
     if (!experiment.ok()) return CannotRead(experiment.status(), flags);
-    experiment->allows_data_loss = true;  // the plan names the data instead
-    if (Status known = CheckObjectFields(*experiment, flags.trial.ground); !known.ok()) {
-      return Complain("chaos", name + ": " + known.message(), kUsage);
+    const Ground& ground = flags.trial.ground;
+    for (const std::string& message : CheckObjectFields(*experiment)) {
+      // Another API server than the bundled one may know more fields.
+      if (!ground.foreign() && !ground.stock.any()) return Complain("chaos", name + ": " + message, kUsage);
+      std::fprintf(stderr, "warning: %s\n", message.c_str());
     }
-    auto made = MakeCluster(*experiment, flags.trial.ground, experiment->seed);
-    if (!made.ok()) return Complain("chaos", made.status().message(), kEnvironment);
-    if (Status able = chaos::CheckExperiment(*experiment, *made->cluster); !able.ok()) {
-      return Complain("chaos", able.message(), able.code() == Code::kUnavailable ? kEnvironment : kUsage);
-    }
-    const auto steps = chaos::PlanExperiment(*experiment, *made->cluster);
-    if (!steps.ok()) return Complain("chaos", steps.status().message(), kEnvironment);
+    const auto steps = chaos::PlanExperiment(*experiment, ground);
+    if (!steps.ok())
+      return Complain("chaos", steps.status().message(),
+                      steps.status().code() == Code::kUnavailable ? kEnvironment : kUsage);
     if (!flags.dry_run || !AddToPlanIfJsonIsWanted(PlanValue(*experiment, *steps))) Show(*experiment, *steps);
   }
   return kNothingToJudge;

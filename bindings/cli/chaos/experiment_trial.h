@@ -1,4 +1,4 @@
-// One experiment, once or with many seeds, with its files.
+// The terminal output and the files of one experiment, for `chaos run` and `upgrade`.
 #pragma once
 
 #include <functional>
@@ -7,15 +7,18 @@
 #include <string>
 #include <vector>
 
-#include "chaos/experiments/host/experiment_cluster.h"
-#include "chaos/experiments/runner/plan/experiment.h"
-#include "reports/results.h"
-
-namespace kp::chaos {
-class Disruption;
-}
+#include "chaos/experiments/host/engine.h"
+#include "fixtures/options/stock_flags.h"
 
 namespace kp::cli {
+
+// The flags that select a cluster.
+struct ClusterFlags : Ground {
+  StockFlags stock_flags = {};
+
+  // Returns them as they were given.
+  std::vector<std::string> Words() const;
+};
 
 // The arguments with which `chaos run` was told the experiment.
 struct ExperimentSource {
@@ -26,7 +29,7 @@ struct ExperimentSource {
 };
 
 struct TrialOptions {
-  Ground ground;
+  ClusterFlags ground;
   uint64_t seed = 1;
   int seeds = 1;
   std::string output;                  // a folder; "": runs/TIME

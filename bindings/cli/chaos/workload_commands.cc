@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "bindings/cli/audit/file_audit.h"
+#include "bindings/cli/chaos/experiment_trial.h"
 #include "bindings/cli/chaos/workload_flags.h"
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
@@ -123,7 +124,7 @@ std::string MissingConsent(const AuditCommand& flags, const audit::AuditPlan& pl
 }  // namespace
 
 int InitExperiment(int argc, char** argv) {
-  Ground ground;
+  ClusterFlags ground;
   std::string file;
   Flags parser("chaos init");
   parser.Text("out", &file);
@@ -140,7 +141,7 @@ int InitExperiment(int argc, char** argv) {
   }
   if (Status written = WriteFile(file, text); !written.ok()) return Complain("chaos", written.message(), kEnvironment);
   if (const auto context = ContextOf(ground); context.ok() && !ground.foreign()) ground.context = *context;
-  const std::string words = reports::ShellWord(file) + " " + reports::ShellLine(ground.Flags());
+  const std::string words = reports::ShellWord(file) + " " + reports::ShellLine(ground.Words());
   std::printf("wrote %s; next:\n  kubeproof chaos plan %s\n  kubeproof chaos run %s --allow-disruptive\n", file.c_str(),
               words.c_str(), words.c_str());
   return kNothingToJudge;

@@ -20,12 +20,12 @@ fixtures::ControlExtension ChaosControl::Extension() {
 
 api::Value ChaosControl::AnswerAboutAgents() {
   if (!agents_wanted_) {
-    Status able = CanRunAgents();
+    Status able = chaos::CanRunAgents();
     if (able.ok() && !has_real_nodes_) able = {Code::kUnimplemented, "pod and node faults need real containers"};
     if (!able.ok()) return fixtures::ToAnswer({Code::kUnimplemented, able.message()});
     agents_wanted_ = true;
     // StartAgents runs the event loop, which must not happen while a connection is being read.
-    start_.Start(Duration(0), [this] { agents_.emplace(StartAgents(cluster_)); });
+    start_.Start(Duration(0), [this] { agents_.emplace(chaos::StartAgents(cluster_)); });
   }
   if (agents_ && !agents_->ok()) return fixtures::ToAnswer(agents_->status());
   return api::Obj({{"ready", agents_.has_value()}});

@@ -29,7 +29,7 @@ class ChaosControl {
   const bool has_real_nodes_;
   chaos::ApiFaultReceiver api_faults_;
   bool agents_wanted_ = false;
-  std::optional<Result<LocalAgents>> agents_;
+  std::optional<Result<chaos::LocalAgents>> agents_;
   runtime::Timer start_;
 };
 

@@ -164,7 +164,7 @@ Status TakeStockTarget(const UpgradeTexts& texts, UpgradeFlags& flags) {
 }  // namespace
 
 Status FindStockReleases(UpgradeFlags& flags) {
-  Ground& ground = flags.trial.ground;
+  ClusterFlags& ground = flags.trial.ground;
   if (!ground.stock_flags.given()) return Status::Ok();
   const Result<fixtures::StockOptions> stock = ground.stock_flags.Resolve();
   if (!stock.ok()) return {Code::kUnavailable, stock.status().message()};

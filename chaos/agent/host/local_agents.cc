@@ -3,12 +3,11 @@
 #include <unistd.h>
 
 #include "chaos/agent/orders.h"
-#include "chaos/experiments/host/local_runs.h"
 #include "fixtures/backends/processes/process_cluster.h"
 #include "fixtures/install/applier.h"
 #include "reference/containers/host_features.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 namespace {
 
 constexpr Duration kToReport = 30s;
@@ -22,9 +21,9 @@ Status CanRunAgents() {
                    : Status(able.code(), "pod faults need real containers, and this host lacks " + able.message());
 }
 
-Result<LocalAgents> StartAgents(fixtures::ProcessCluster& cluster) {
-  fixtures::Applier applier(cluster);
-  const api::Value metadata = api::Obj({{"name", chaos::kAgentNamespace}});
+Result<LocalAgents> StartAgents(fixtures::ProcessCluster& cluster, const std::function<bool()>& is_stopped) {
+  fixtures::Applier applier(cluster, {.field_manager = "kubeproof-agents"});
+  const api::Value metadata = api::Obj({{"name", kAgentNamespace}});
   const Status made = applier.Apply(api::Obj({{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", metadata}}));
   if (!made.ok()) return made;
   LocalAgents agents;
@@ -40,12 +39,12 @@ Result<LocalAgents> StartAgents(fixtures::ProcessCluster& cluster) {
     agents.push_back(std::move(*agent));
   }
   const Time deadline = cluster.env().Now() + kToReport;
-  while (applier.At(client::PathOf(chaos::AgentRef("")))["items"].size() < agents.size()) {
-    if (!LocalRun::StoppedBy().empty()) return Status(Code::kAborted, "interrupted");
+  while (applier.At(client::PathOf(AgentRef("")))["items"].size() < agents.size()) {
+    if (is_stopped && is_stopped()) return Status(Code::kAborted, "interrupted");
     if (cluster.env().Now() > deadline) return Status(Code::kDeadlineExceeded, "the node agents are not reporting");
     cluster.Pump([] { return false; }, 20ms);
   }
   return agents;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

@@ -284,7 +284,7 @@ class Auditor {
   std::string NewRunId() const { return cluster_.env().random().NameSuffix(8) + "-fault"; }
 
   ExperimentResult Inject(const Experiment& experiment, const std::string& id, ExperimentOptions options) {
-    const cli::UndoGuard guard(GuardFlags(ground_, id, target_.ns));
+    const UndoGuard guard(ground_, id, target_.ns);
     options.keep_journal = true;
     options.by = cli::UserAndMachine();
     options.stopped = [this] { return traffic_->stopped_by(); };

@@ -94,7 +94,7 @@ Result<Value> Create(fixtures::Cluster& cluster, const Value& pod, const client:
 PodTrial RunTrialPod(fixtures::Cluster& cluster, const cli::Ground& ground, const Value& pod, const std::string& id,
                      Duration timeout, const std::function<void()>& meanwhile) {
   const client::ObjectRef ref = client::RefTo(client::kPods, pod);
-  const cli::UndoGuard guard(GuardFlags(ground, id, ref.ns));
+  const UndoGuard guard(ground, id, ref.ns);
   // The journal needs only the name, and the template may contain credentials.
   const Value named = pod.Without("spec").With("metadata", Obj({{"name", ref.name}, {"namespace", ref.ns}}));
   const auto journal = OpenJournalOfPod(cluster, ref.name, named, id);

@@ -44,16 +44,16 @@ Status StartProcesses(const chaos::Experiment& experiment, const Ground& wanted,
   }
   options.real_containers = experiment.NeedsAgents(fixtures::Backend::kProcess) && !experiment.store_only;
   if (options.real_containers) options.image_stores = {UserImageFolder()};
-  if (Status able = CanRunAgents(); options.real_containers && !able.ok()) return able;
+  if (Status able = chaos::CanRunAgents(); options.real_containers && !able.ok()) return able;
   if (ground.api) options.way_to_api = chaos::ThroughDoors(ground.api, /*guarded=*/true);
-  auto cluster = fixtures::StartCluster<fixtures::ProcessCluster>(
-      options, {.is_stopped = [] { return !LocalRun::StoppedBy().empty(); }});
+  const auto is_stopped = [] { return !LocalRun::StoppedBy().empty(); };
+  auto cluster = fixtures::StartCluster<fixtures::ProcessCluster>(options, {.is_stopped = is_stopped});
   if (!cluster.ok()) return cluster.status();
   ground.kubeconfig = (*cluster)->KubeconfigPath();
   fixtures::ProcessCluster& started = **cluster;
   ground.cluster = *std::move(cluster);
   if (!options.real_containers) return Status::Ok();
-  auto agents = StartAgents(started);
+  auto agents = chaos::StartAgents(started, is_stopped);
   if (agents.ok()) ground.agents = std::move(*agents);
   return agents.status();
 }
@@ -101,19 +101,6 @@ Status WriteKubeconfig(const KubeconfigLogin& login, GroundCluster& ground) {
 }
 
 }  // namespace
-
-std::vector<std::string> Ground::Flags() const {
-  std::vector<std::string> flags;
-  if (!foreign()) {
-    flags = {"--backend", backend};
-    if (!etcd.empty()) flags.insert(flags.end(), {"--etcd", etcd});
-    std::ranges::copy(stock_flags.Words(), std::back_inserter(flags));
-    return flags;
-  }
-  if (!kubeconfig.empty()) flags = {"--kubeconfig", kubeconfig};
-  if (!context.empty()) flags.insert(flags.end(), {"--context", context});
-  return flags;
-}
 
 Result<std::string> ContextOf(const Ground& ground) {
   if (!ground.context.empty()) return ground.context;

@@ -10,7 +10,7 @@
 #include "chaos/experiments/host/program_door.h"
 #include "chaos/experiments/runner/plan/experiment.h"
 #include "fixtures/backends/cluster/cluster.h"
-#include "fixtures/options/stock_flags.h"
+#include "fixtures/backends/stock/stock_options.h"
 #include "reference/base/kubernetes_version.h"
 
 namespace kp::cli {
@@ -19,16 +19,14 @@ struct Ground {
   std::string backend = "sim";  // or process: the bundled cluster
   std::string kubeconfig;       // of somebody else's cluster; "": the bundled one
   std::string context;
-  int release = kNewestRelease;  // that the bundled one plays
-  int apiservers = 1;            // of the bundled one
-  bool for_commands = false;     // others than those of the experiment need a kubeconfig
-  std::string etcd = {};         // a stock etcd's binary, in place of the bundled store
-  StockFlags stock_flags = {};
-  fixtures::StockOptions stock = {};  // what these flags have found
+  int release = kNewestRelease;       // that the bundled one plays
+  int apiservers = 1;                 // of the bundled one
+  bool for_commands = false;          // others than those of the experiment need a kubeconfig
+  std::string etcd = {};              // a stock etcd's binary, in place of the bundled store
+  fixtures::StockOptions stock = {};  // stock components, in place of bundled ones
   std::string ns = {};                // the value of --namespace
 
   bool foreign() const { return !kubeconfig.empty() || !context.empty(); }
-  std::vector<std::string> Flags() const;  // as they are given
 };
 
 struct GroundCluster {
@@ -37,7 +35,7 @@ struct GroundCluster {
   std::string kubeconfig;                           // a file that leads straight to it; "": there is none
   std::unique_ptr<fixtures::GuardedFolder> folder;  // of this file, on somebody else's cluster
   std::unique_ptr<ProgramDoor> door;                // only where an experiment breaks the API for programs
-  LocalAgents agents;                               // only where it breaks real pods and nodes of the bundled cluster
+  chaos::LocalAgents agents;                        // only where it breaks real pods and nodes of the bundled cluster
 
   std::string KubeconfigOfPrograms() const { return door ? door->kubeconfig() : kubeconfig; }
 };

@@ -1,5 +1,6 @@
 #include "chaos/experiments/host/experiment_file.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "chaos/experiments/runner/plan/experiment_library.h"
@@ -7,7 +8,10 @@
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/yaml.h"
+#include "reference/api/object_rules.h"
+#include "reference/api/schema.h"
 #include "reference/base/strings.h"
+#include "reports/literal_text.h"
 
 namespace kp::cli {
 
@@ -68,6 +72,39 @@ Result<Experiment> ReadExperiment(const std::string& name, const GivenTargets& g
   if (!file.ok()) return file.status();
   if (file->experiment.faults.empty()) return Status(Code::kInvalidArgument, name + ": spec.faults: Required value");
   return std::move(file->experiment);
+}
+
+Result<Experiment> WithOnlyFaults(const std::vector<std::string>& names, const Experiment& experiment) {
+  std::vector<std::string> known;
+  std::vector<chaos::PlannedBreak> kept;
+  for (const chaos::PlannedBreak& fault : experiment.faults) {
+    known.push_back(fault.name);
+    if (std::ranges::count(names, fault.name) + std::ranges::count(names, fault.fault()) > 0) kept.push_back(fault);
+  }
+  for (const std::string& name : names) {
+    if (std::ranges::any_of(kept, [&](const auto& fault) { return fault.name == name || fault.fault() == name; }))
+      continue;
+    return Status(Code::kInvalidArgument,
+                  "--only: " + experiment.name + " has no fault " + Quote(name) + "; it has " + Join(known, ", "));
+  }
+  return Experiment::FromValue(experiment.With(kept, experiment.seed));
+}
+
+std::vector<std::string> CheckObjectFields(const Experiment& experiment) {
+  std::vector<std::string> messages;
+  for (size_t i = 0; i < experiment.objects.size(); ++i) {
+    const api::Value& object = experiment.objects[i];
+    const api::Kind* kind = api::BuiltinRegistry().FindKind(api::GroupVersionKind::Of(object));
+    if (kind == nullptr) continue;
+    api::DecodeReport report;
+    (void)api::Canonicalize(*kind, object, report);
+    std::vector<std::string> errors = report.StrictErrors();
+    errors.insert(errors.end(), report.type_errors.begin(), report.type_errors.end());
+    if (errors.empty()) continue;
+    messages.push_back(reports::Printable("spec.objects[" + std::to_string(i) + "] (" + kind->gvk.kind + " " +
+                                          object["metadata"]["name"].str() + "): " + Join(errors, "; ")));
+  }
+  return messages;
 }
 
 }  // namespace kp::cli

@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "chaos/experiments/interop/translation.h"
 #include "chaos/experiments/runner/plan/experiment.h"
@@ -19,5 +20,11 @@ struct ExperimentFile {
 Result<ExperimentFile> ReadExperimentFile(const std::string& name, const chaos::interop::GivenTargets& given = {});
 // The same for one that must have faults.
 Result<chaos::Experiment> ReadExperiment(const std::string& name, const chaos::interop::GivenTargets& given = {});
+
+// Keeps only the faults that have one of these names or kinds. Each name must match a fault.
+Result<chaos::Experiment> WithOnlyFaults(const std::vector<std::string>& names, const chaos::Experiment& experiment);
+// Returns a message for each object of a built-in kind that has an unknown field or a value of the wrong type. A plan
+// needs this check, because it sends no object to an API server.
+std::vector<std::string> CheckObjectFields(const chaos::Experiment& experiment);
 
 }  // namespace kp::cli

@@ -9,12 +9,6 @@ using api::Arr;
 using api::Obj;
 using api::Value;
 
-std::vector<std::string> GuardFlags(const cli::Ground& ground, const std::string& run, const std::string& ns) {
-  std::vector<std::string> flags = ground.Flags();
-  flags.insert(flags.end(), {"--run-id=" + run, "--namespace=" + ns});
-  return flags;
-}
-
 Result<OpenRun> OpenJournalOfPod(fixtures::Cluster& cluster, const std::string& name, const Value& pod,
                                  const std::string& id) {
   // A journal holds an experiment, and that needs a probe.
@@ -35,7 +29,7 @@ GuardedTraffic::GuardedTraffic(fixtures::Cluster& cluster, const cli::Ground& gr
     : cluster_(cluster),
       avoided_nodes_(avoided_nodes),
       id_(cluster.env().random().NameSuffix(8)),
-      guard_(GuardFlags(ground, id_, route.spec.ns)),
+      guard_(ground, id_, route.spec.ns),
       pod_(cluster, route, {"kubeproof-traffic-" + id_, "kubeproof-traffic-" + id_, lifetime, avoided_nodes},
            [this] { return !stopped_by_.empty(); }),
       stop_(cluster, cli::LocalRun::StoppedBy, [this](const std::string& who) { stopped_by_ = who; }) {}

@@ -13,9 +13,6 @@
 
 namespace kp::chaos {
 
-// Returns the flags of an UndoGuard for one run.
-std::vector<std::string> GuardFlags(const cli::Ground& ground, const std::string& run, const std::string& ns);
-
 // Opens the journal of a run that only creates this pod. `chaos stop` knows the run by `name`.
 Result<OpenRun> OpenJournalOfPod(fixtures::Cluster& cluster, const std::string& name, const api::Value& pod,
                                  const std::string& id);
@@ -44,7 +41,7 @@ class GuardedTraffic {
   fixtures::Cluster& cluster_;
   const std::vector<std::string> avoided_nodes_;
   const std::string id_;
-  const cli::UndoGuard guard_;
+  const UndoGuard guard_;
   std::optional<OpenRun> journal_;
   std::string stopped_by_;
   TrafficPod pod_;

@@ -2,14 +2,15 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
-namespace kp::cli {
+#include "chaos/experiments/host/experiment_cluster.h"
+
+namespace kp::chaos {
 
 class UndoGuard {
  public:
-  // `flags` lead `kubeproof chaos clean` to the cluster.
-  explicit UndoGuard(const std::vector<std::string>& flags);
+  // Forks a process that waits for the end of this one, and then undoes the run whose journal is in `ns` or in default.
+  UndoGuard(const cli::Ground& ground, const std::string& run_id, const std::string& ns);
   // All is undone: the guard goes.
   ~UndoGuard();
   UndoGuard(const UndoGuard&) = delete;
@@ -20,4 +21,4 @@ class UndoGuard {
   int guard_ = -1;
 };
 
-}  // namespace kp::cli
+}  // namespace kp::chaos
