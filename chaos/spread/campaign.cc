@@ -108,7 +108,7 @@ class JobRun {
   // Returns whether nothing more can arrive. kUnavailable may be temporary.
   Result<bool> Poll() {
     // The Job is read first, so that the pods of a finished Job are seen in their final state.
-    const Result<Value> job = chaos::FetchObject(cluster_, job_);
+    const Result<Value> job = fixtures::FetchObject(cluster_, job_);
     if (job.status().code() == Code::kNotFound) return Status(Code::kAborted, "the Job " + job_.name + " was deleted");
     if (!job.ok()) return job.status();
     const auto pods =

@@ -31,9 +31,7 @@ Result<client::Resource> AskForResource(const api::Value& object, const Ground& 
 // What the manifest cannot provide.
 std::vector<std::string> NeedsOf(const chaos::Experiment& experiment, const chaos::CronJobOptions& options) {
   std::vector<std::string> needs;
-  const auto is_command = [](const chaos::Probe& probe) { return !probe.command.empty(); };
-  if (!experiment.programs.empty() || std::ranges::any_of(experiment.steady_state, is_command) ||
-      std::ranges::any_of(experiment.abort_if, is_command)) {
+  if (HasCommands(experiment)) {
     needs.emplace_back(
         "The image must contain the programs and commands, and you must grant the permissions that they need.");
   }

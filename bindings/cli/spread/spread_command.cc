@@ -61,7 +61,7 @@ Result<spread::PodImage> ChoosePodImage(const SpreadFlags& wanted) {
   image.architecture = kArchitecture;
   image.pull_policy = wanted.image.pull_policy();
   if (!image.name.empty()) return image;
-  const auto agents = chaos::FetchObject(*ground->cluster, chaos::AgentDaemonSetRef());
+  const auto agents = fixtures::FetchObject(*ground->cluster, chaos::AgentDaemonSetRef());
   if (!agents.ok()) {
     return Status(Code::kFailedPrecondition,
                   "the pods need an image of kubeproof: name one to build with --pod-image, or "

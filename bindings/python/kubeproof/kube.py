@@ -342,7 +342,10 @@ class Kube:
         return self._guarded(method, path, body, query, content_type=content_type)
 
     def _guarded(self, method: str, path: str, body: Any, query: Optional[Mapping[str, Any]], **options: Any) -> Any:
-        send, consent = partial(self._request, method, path, **options), self._owner._consent
+        def send(sent: Any, parameters: Mapping[str, Any] | None) -> Any:
+            return self._request(method, path, sent, parameters, **options)
+
+        consent = self._owner._consent
         return consent.write(method, path, body, query or {}, send) if consent else send(body, query)
 
     def _request(self, method: str, path: str, body: Any, query: Optional[Mapping[str, Any]], *,

@@ -160,13 +160,11 @@ Result<std::vector<std::string>> SurveyServers(fixtures::Cluster& cluster, const
     return Status(Code::kFailedPrecondition, "with hostNetwork, they cannot be told from those of the node");
   const std::string name = "survey-" + cluster.env().random().NameSuffix(8);
   const Value order = SurveyOrder(name, run, target.pods);
-  const auto created = AwaitCall(
-      cluster, [&](client::ObjectDone done) { cluster.client().Create(OrderRef(""), order, {}, std::move(done)); });
+  const auto created = CreateObject(cluster, OrderRef(""), order);
   if (!created.ok()) return created.status();
   auto servers = AwaitServers(cluster, order);
   // If this fails, the order goes with the journal.
-  (void)AwaitCall(cluster,
-                  [&](client::ObjectDone done) { cluster.client().Delete(OrderRef(name), {}, std::move(done)); });
+  (void)DeleteObject(cluster, OrderRef(name));
   if (!servers.ok()) return servers.status();
   // Where eBPF translates addresses in the socket, pods connect to the API server's own ones.
   const auto api = FetchObject(cluster, {client::kEndpointSlices, "default", "kubernetes", ""});

@@ -86,9 +86,7 @@ PodTrial AwaitStart(fixtures::Cluster& cluster, const client::ObjectRef& ref, Du
 }
 
 Result<Value> Create(fixtures::Cluster& cluster, const Value& pod, const client::WriteOptions& options) {
-  return AwaitCall(cluster, [&](client::ObjectDone done) {
-    cluster.client().Create({client::kPods, pod["metadata"]["namespace"].str(), "", ""}, pod, options, std::move(done));
-  });
+  return CreateObject(cluster, {client::kPods, pod["metadata"]["namespace"].str(), "", ""}, pod, options);
 }
 
 PodTrial RunTrialPod(fixtures::Cluster& cluster, const cli::Ground& ground, const Value& pod, const std::string& id,

@@ -29,7 +29,7 @@ class DrawnFaultsTest : public testing::Test {
   }
 
   void Create(const client::ObjectRef& ref, const Value& object) {
-    const auto made = AwaitCall(cluster_, [&](auto done) { cluster_.client().Create(ref, object, {}, done); });
+    const auto made = CreateObject(cluster_, ref, object);
     ASSERT_TRUE(made.ok()) << made.status().message();
   }
 
@@ -79,9 +79,7 @@ TEST_F(DrawnFaultsTest, AClusterWithoutAgentsIsAnError) {
 TEST_F(DrawnFaultsTest, AHiddenControlPlaneLeavesTheFaultsOfNodesAndALimit) {
   AddAgents({"node-1", "node-2"});
   const Value role = Value().With({"metadata", "labels", "node-role.kubernetes.io/control-plane"}, "");
-  ASSERT_TRUE(AwaitCall(cluster_, [&](auto done) {
-                cluster_.client().Patch({client::kNodes, "", "node-1", ""}, client::PatchType::kMerge, role, {}, done);
-              }).ok());
+  ASSERT_TRUE(PatchObject(cluster_, {client::kNodes, "", "node-1", ""}, role).ok());
   const FaultMenu menu = *SurveyFaults(cluster_);
   EXPECT_EQ(menu.offers.size(), 3U);
   EXPECT_THAT(VictimsOf(menu, "kill kubelet"), ElementsAre("node-1", "node-2"));

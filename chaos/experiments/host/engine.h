@@ -1,5 +1,5 @@
-// The engine of `kubeproof chaos run`, of `kubeproof upgrade`, and of Python's Experiment.run. It prints nothing and
-// writes no file.
+// The engine of `kubeproof chaos run`, of `kubeproof upgrade`, and of Python's Experiment.run. The caller prints the
+// progress and writes the report.
 #pragma once
 
 #include <functional>

@@ -83,12 +83,6 @@ Result<GroundCluster> Connect(const std::shared_ptr<KubeconfigLogin>& login) {
   return reached;
 }
 
-bool HasCommands(const chaos::Experiment& experiment) {
-  const auto is_command = [](const chaos::Probe& probe) { return !probe.command.empty(); };
-  return !experiment.programs.empty() || std::ranges::any_of(experiment.steady_state, is_command) ||
-         std::ranges::any_of(experiment.abort_if, is_command);
-}
-
 // Commands reach the cluster that the faults hit, whatever the current context of the user's own kubeconfig is.
 Status WriteKubeconfig(const KubeconfigLogin& login, GroundCluster& ground) {
   const Result<std::string> text = login.ForPrograms();
@@ -101,6 +95,12 @@ Status WriteKubeconfig(const KubeconfigLogin& login, GroundCluster& ground) {
 }
 
 }  // namespace
+
+bool HasCommands(const chaos::Experiment& experiment) {
+  const auto is_command = [](const chaos::Probe& probe) { return !probe.command.empty(); };
+  return !experiment.programs.empty() || std::ranges::any_of(experiment.steady_state, is_command) ||
+         std::ranges::any_of(experiment.abort_if, is_command);
+}
 
 Result<std::string> ContextOf(const Ground& ground) {
   if (!ground.context.empty()) return ground.context;

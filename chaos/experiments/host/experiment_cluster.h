@@ -40,6 +40,8 @@ struct GroundCluster {
   std::string KubeconfigOfPrograms() const { return door ? door->kubeconfig() : kubeconfig; }
 };
 
+// Returns true if the experiment starts programs, or has a probe that runs a command.
+bool HasCommands(const chaos::Experiment& experiment);
 // Of somebody else's cluster: the context of its kubeconfig.
 Result<std::string> ContextOf(const Ground& ground);
 // The value of --namespace, or else the namespace of the kubeconfig's context, or else "default".

@@ -43,15 +43,9 @@ Value WithAppArmorAnnotation(const Value& daemon_set) {
           .With({"metadata", "annotations", "container.apparmor.security.beta.kubernetes.io/agent"}, "unconfined"));
 }
 
-Status DeleteIfPresent(fixtures::Cluster& cluster, const client::ObjectRef& ref) {
-  const auto deleted =
-      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Delete(ref, {}, std::move(done)); });
-  return deleted.status().code() == Code::kNotFound ? Status::Ok() : deleted.status();
-}
-
 Status DeleteRole(fixtures::Cluster& cluster, const std::string& ns, const std::string& name) {
   for (const char* plural : {"rolebindings", "roles"}) {
-    const Status deleted = DeleteIfPresent(cluster, {{"rbac.authorization.k8s.io", "v1", plural}, ns, name, ""});
+    const Status deleted = DeleteObject(cluster, {{"rbac.authorization.k8s.io", "v1", plural}, ns, name, ""});
     if (!deleted.ok()) return deleted;
   }
   return Status::Ok();
@@ -110,11 +104,9 @@ Status CheckMayInstall(fixtures::Cluster& cluster, const std::vector<std::string
                                        {"resource", ref.resource.plural},
                                        {"namespace", ref.ns.empty() ? ref.name : ref.ns},
                                        {"name", ref.name}});
-    const auto review = AwaitCall(cluster, [&](client::ObjectDone done) {
-      cluster.client().Create({{"authorization.k8s.io", "v1", "selfsubjectaccessreviews", false}, "", "", ""},
-                              api::Obj({{"spec", api::Obj({{"resourceAttributes", attributes}})}}), {},
-                              std::move(done));
-    });
+    const auto review =
+        CreateObject(cluster, {{"authorization.k8s.io", "v1", "selfsubjectaccessreviews", false}, "", "", ""},
+                     api::Obj({{"spec", api::Obj({{"resourceAttributes", attributes}})}}));
     if (!review.ok() || (*review)["status"]["allowed"].AsBool()) continue;
     return {Code::kPermissionDenied, "the installation needs a cluster administrator: you cannot patch " +
                                          ref.resource.QualifiedName() + "/" + ref.name +
@@ -139,18 +131,14 @@ Status RetryStuckAgents(fixtures::Cluster& cluster, const std::vector<NodeAgent>
     if (agent.obstacle == NodeAgent::Obstacle::kNone) continue;
     lacks_pod = lacks_pod || agent.pod.empty();
     if (agent.pod.empty()) continue;
-    const Status deleted = DeleteIfPresent(cluster, {client::kPods, kAgentNamespace, agent.pod, ""});
+    const Status deleted = DeleteObject(cluster, {client::kPods, kAgentNamespace, agent.pod, ""});
     if (!deleted.ok()) return deleted;
   }
   if (!lacks_pod) return Status::Ok();
   // Any change of the DaemonSet ends its controller's back-off.
   const Value patch =
       Value().With({"metadata", "annotations", "chaos.kubeproof/retried"}, FormatRfc3339Micro(cluster.env().Wall()));
-  return AwaitCall(cluster,
-                   [&](client::ObjectDone done) {
-                     cluster.client().Patch(AgentDaemonSetRef(), client::PatchType::kMerge, patch, {}, std::move(done));
-                   })
-      .status();
+  return PatchObject(cluster, AgentDaemonSetRef(), patch);
 }
 
 std::string LastLogLineOfAgent(fixtures::Cluster& cluster, const std::string& pod) {
@@ -180,7 +168,7 @@ Status RemoveAgents(fixtures::Cluster& cluster, Duration timeout) {
     if (Status revoked = RevokeLimitedRights(cluster, limit); !revoked.ok()) return revoked;
   }
   const client::ObjectRef ns = {client::kNamespaces, "", kAgentNamespace, ""};
-  if (Status deleted = DeleteIfPresent(cluster, ns); !deleted.ok()) return deleted;
+  if (Status deleted = DeleteObject(cluster, ns); !deleted.ok()) return deleted;
   return AwaitRemoval(cluster, ns, timeout);
 }
 

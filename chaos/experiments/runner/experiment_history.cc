@@ -28,9 +28,7 @@ client::ObjectRef HistoryRef(const std::string& ns) { return {client::kConfigMap
 std::string WhoAmI(fixtures::Cluster& cluster) {
   const client::Resource reviews = {"authentication.k8s.io", "v1", "selfsubjectreviews", false};
   const Value question = api::Obj({{"apiVersion", "authentication.k8s.io/v1"}, {"kind", "SelfSubjectReview"}});
-  const auto review = AwaitCall(cluster, [&](client::ObjectDone done) {
-    cluster.client().Create({reviews, "", "", ""}, question, {}, std::move(done));
-  });
+  const auto review = CreateObject(cluster, {reviews, "", "", ""}, question);
   return review.ok() ? (*review)["status"]["userInfo"]["username"].str() : "";
 }
 
@@ -41,13 +39,10 @@ Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry, const std::
                                          {"by", entry.by},
                                          {"outcome", entry.outcome}})));
   Value data = Value::EmptyObject().With(KeyOf(entry), text);
-  const auto old =
-      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(HistoryRef(ns), std::move(done)); });
+  const auto old = FetchObject(cluster, HistoryRef(ns));
   if (old.status().code() == Code::kNotFound) {
     const Value history = api::Obj({{"metadata", api::Obj({{"name", HistoryRef(ns).name}})}, {"data", data}});
-    const auto made = AwaitCall(cluster, [&](client::ObjectDone done) {
-      cluster.client().Create({client::kConfigMaps, ns, "", ""}, history, {}, std::move(done));
-    });
+    const auto made = CreateObject(cluster, {client::kConfigMaps, ns, "", ""}, history);
     // Somebody else's run may have made it meanwhile.
     if (made.status().code() != Code::kAlreadyExists) return made.status();
   }
@@ -56,17 +51,11 @@ Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry, const std::
     if (too_many-- == 0) break;
     data = data.With(each.key.text(), nullptr);
   }
-  return AwaitCall(cluster,
-                   [&](client::ObjectDone done) {
-                     cluster.client().Patch(HistoryRef(ns), client::PatchType::kMerge, api::Obj({{"data", data}}), {},
-                                            std::move(done));
-                   })
-      .status();
+  return PatchObject(cluster, HistoryRef(ns), api::Obj({{"data", data}}));
 }
 
 Result<std::vector<HistoryEntry>> ReadHistory(fixtures::Cluster& cluster, const std::string& ns) {
-  const auto found =
-      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(HistoryRef(ns), std::move(done)); });
+  const auto found = FetchObject(cluster, HistoryRef(ns));
   if (found.status().code() == Code::kNotFound) return std::vector<HistoryEntry>();
   if (!found.ok()) return found.status();
   std::vector<HistoryEntry> entries;

@@ -135,8 +135,7 @@ void ExperimentTraffic::AddTo(ExperimentTimeline& timeline, Time start) const {
 std::vector<std::string> ExperimentTraffic::Remove(Duration timeout) {
   for (const auto& pod : pods_) {
     // A pod that cannot be deleted is among those that are left.
-    (void)AwaitCall(cluster_,
-                    [&](client::ObjectDone done) { cluster_.client().Delete(pod->ref(), {}, std::move(done)); });
+    (void)DeleteObject(cluster_, pod->ref());
   }
   std::vector<std::string> left;
   for (const auto& pod : pods_) {

@@ -49,11 +49,9 @@ Result<Value> ObjectToCreate(const Value& object, fixtures::Cluster& cluster) {
   for (const Value& claim : object["spec"]["volumeClaimTemplates"].items())
     spec = spec.With("volumes", spec["volumes"].Append(api::Obj({{"name", claim["metadata"]["name"]}})));
   const Value metadata = api::Obj({{"generateName", "kubeproof-"}, {"labels", pod["metadata"]["labels"]}});
-  const auto tried = AwaitCall(cluster, [&](client::ObjectDone done) {
-    cluster.client().Create({client::kPods, std::string(object["metadata"]["namespace"].AsString("default")), "", ""},
-                            api::Obj({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", metadata}, {"spec", spec}}),
-                            {.dry_run = true}, std::move(done));
-  });
+  const auto tried = CreateObject(
+      cluster, {client::kPods, std::string(object["metadata"]["namespace"].AsString("default")), "", ""},
+      api::Obj({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", metadata}, {"spec", spec}}), {.dry_run = true});
   const std::string pulled = tried.ok() ? fixtures::PulledOwnImage((*tried)["spec"]) : "";
   if (pulled.empty()) return safe;
   return Status(Code::kFailedPrecondition, "admission makes the nodes pull " + pulled +

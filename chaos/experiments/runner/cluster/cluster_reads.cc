@@ -1,7 +1,6 @@
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 
 #include "chaos/agent/orders.h"
-#include "fixtures/backends/awaited_call.h"
 #include "fixtures/user/secrets/sources.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
@@ -25,10 +24,6 @@ std::string WithMessage(const Value& pod, const std::string& reason, const Value
 }  // namespace
 
 client::ObjectRef AgentDaemonSetRef() { return {client::kDaemonSets, kAgentNamespace, "agent", ""}; }
-
-Result<Value> FetchObject(fixtures::Cluster& cluster, const client::ObjectRef& ref) {
-  return AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(ref, std::move(done)); });
-}
 
 Result<std::vector<Value>> FetchList(fixtures::Cluster& cluster, const client::Resource& resource,
                                      const std::string& ns, const client::ListOptions& options) {

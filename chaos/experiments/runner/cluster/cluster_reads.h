@@ -5,13 +5,12 @@
 #include <string>
 #include <vector>
 
-#include "fixtures/backends/cluster/cluster.h"
+#include "fixtures/backends/awaited_call.h"
 
 namespace kp::chaos {
 
 client::ObjectRef AgentDaemonSetRef();
 
-Result<api::Value> FetchObject(fixtures::Cluster& cluster, const client::ObjectRef& ref);
 Result<std::vector<api::Value>> FetchList(fixtures::Cluster& cluster, const client::Resource& resource,
                                           const std::string& ns, const client::ListOptions& options = {});
 

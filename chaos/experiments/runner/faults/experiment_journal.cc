@@ -31,7 +31,7 @@ Status CheckIsNew(fixtures::Cluster& cluster, const Value& object) {
   // Of a kind that the experiment itself defines.
   if (ref.status().code() == Code::kNotFound) return Status::Ok();
   if (!ref.ok()) return ref.status();
-  const auto found = AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(*ref, std::move(done)); });
+  const auto found = FetchObject(cluster, *ref);
   if (!found.ok()) return found.status().code() == Code::kNotFound ? Status::Ok() : found.status();
   return {Code::kAlreadyExists, object["kind"].str() + " " + ref->name + " already exists: give it another name in " +
                                     "the experiment, which deletes its objects"};
@@ -46,11 +46,8 @@ Status UncordonNodes(fixtures::Cluster& cluster, const std::string& number) {
     if (node["metadata"]["annotations"][kCordonedBy].AsString() != number) continue;
     const Value patch = api::Obj({{"metadata", api::Obj({{"annotations", api::Obj({{kCordonedBy, nullptr}})}})},
                                   {"spec", api::Obj({{"unschedulable", nullptr}})}});
-    const auto opened = AwaitCall(cluster, [&](client::ObjectDone done) {
-      cluster.client().Patch(client::RefTo(client::kNodes, node), client::PatchType::kMerge, patch, {},
-                             std::move(done));
-    });
-    if (!opened.ok() && opened.status().code() != Code::kNotFound) return opened.status();
+    const Status opened = PatchObject(cluster, client::RefTo(client::kNodes, node), patch);
+    if (!opened.ok() && opened.code() != Code::kNotFound) return opened;
   }
   return Status::Ok();
 }
@@ -127,10 +124,7 @@ Status EndOrders(fixtures::Cluster& cluster, const std::string& number) {
   });
   if (!orders.ok()) return orders.status();
   for (const Value& order : (*orders)["items"].items()) {
-    const auto ended = AwaitCall(cluster, [&](client::ObjectDone done) {
-      cluster.client().Delete(client::RefTo(client::kConfigMaps, order), {}, std::move(done));
-    });
-    if (!ended.ok() && ended.status().code() != Code::kNotFound) return ended.status();
+    if (Status ended = DeleteObject(cluster, client::RefTo(client::kConfigMaps, order)); !ended.ok()) return ended;
   }
   return Status::Ok();
 }
@@ -166,12 +160,7 @@ std::string JournalNamespaceOf(const Experiment& experiment) {
 
 Status AskToStop(fixtures::Cluster& cluster, const OpenRun& run, const std::string& who) {
   const Value patch = api::Obj({{"data", api::Obj({{kStoppedBy, who}})}});
-  return AwaitCall(cluster,
-                   [&](client::ObjectDone done) {
-                     cluster.client().Patch(JournalOf(run.number, run.ns), client::PatchType::kMerge, patch, {},
-                                            std::move(done));
-                   })
-      .status();
+  return PatchObject(cluster, JournalOf(run.number, run.ns), patch);
 }
 
 Result<OpenRun> OpenJournal(fixtures::Cluster& cluster, const Experiment& experiment, const std::string& wanted,
@@ -185,11 +174,7 @@ Result<OpenRun> OpenJournal(fixtures::Cluster& cluster, const Experiment& experi
       api::Obj({{"metadata", api::Obj({{"name", ref.name}, {"labels", api::Obj({{kLabel, number}})}})},
                 {"data", api::Obj({{"experiment", api::ToYaml(WithoutValues(experiment.source))}})}});
   const auto write = [&](const std::string& place) {
-    return AwaitCall(cluster,
-                     [&](client::ObjectDone done) {
-                       cluster.client().Create({client::kConfigMaps, place, "", ""}, journal, {}, std::move(done));
-                     })
-        .status();
+    return CreateObject(cluster, {client::kConfigMaps, place, "", ""}, journal).status();
   };
   const auto opened_in = [&](const std::string& place) {
     return OpenRun{number, "", experiment, place,
@@ -246,10 +231,7 @@ Status Undo(fixtures::Cluster& cluster, const OpenRun& run) {
   for (size_t left = objects.size(); left > 0; --left) {
     if (Status deleted = applier.Delete(objects[left - 1]); !deleted.ok()) return deleted;
   }
-  const auto closed = AwaitCall(cluster, [&](client::ObjectDone done) {
-    cluster.client().Delete(JournalOf(run.number, run.ns), {}, std::move(done));
-  });
-  if (!closed.ok() && closed.status().code() != Code::kNotFound) return closed.status();
+  if (Status closed = DeleteObject(cluster, JournalOf(run.number, run.ns)); !closed.ok()) return closed;
   if (run.lease) run.lease->Stop();
   fixtures::DeleteLease(cluster, LeaseOf(run.number, run.ns));
   return Status::Ok();

@@ -21,9 +21,7 @@ class AgentCheckTest : public testing::Test {
     AddAgent("good", {});
   }
   void Create(const client::ObjectRef& ref, const api::Value& object) {
-    ASSERT_TRUE(AwaitCall(cluster_, [&](client::ObjectDone done) {
-                  cluster_.client().Create(ref, object, {}, std::move(done));
-                }).ok());
+    ASSERT_TRUE(CreateObject(cluster_, ref, object).ok());
   }
   void AddAgent(const std::string& node, const AgentReport& report, Duration age = 0s) {
     Create(AgentRef(""), ToLease(node, report, cluster_.env().Wall() - age));

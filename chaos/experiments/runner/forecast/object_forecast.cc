@@ -57,9 +57,7 @@ Status CheckPermission(fixtures::Cluster& cluster, const std::string& verb, cons
   const Value question = api::Obj({{"apiVersion", "authorization.k8s.io/v1"},
                                    {"kind", "SelfSubjectAccessReview"},
                                    {"spec", api::Obj({{"resourceAttributes", attributes}})}});
-  const auto review = AwaitCall(cluster, [&](client::ObjectDone done) {
-    cluster.client().Create({reviews, "", "", ""}, question, {}, std::move(done));
-  });
+  const auto review = CreateObject(cluster, {reviews, "", "", ""}, question);
   if (!review.ok() || (*review)["status"]["allowed"].AsBool()) return Status::Ok();
   return {Code::kPermissionDenied, "you do not have permission to " + verb + " " + ref.resource.plural +
                                        (ref.subresource.empty() ? "" : "/" + ref.subresource) +
@@ -79,8 +77,7 @@ Status CheckTargets(const PlannedBreak& planned, const Experiment& experiment, f
   if (fault.of_one()) {
     const auto ref = fixtures::Applier(cluster).RefTo(fault.object);
     if (!ref.ok()) return ref.status();
-    const auto object =
-        AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(*ref, std::move(done)); });
+    const auto object = FetchObject(cluster, *ref);
     return object.ok() && fault.kind == FaultKind::kRestartWorkload ? CheckRollsOut(*object) : object.status();
   }
   const auto placed = WithHostingNodes(planned, cluster);

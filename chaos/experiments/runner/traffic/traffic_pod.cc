@@ -68,9 +68,7 @@ Status TrafficPod::Launch(const ReadVariable& read) {
 
 Status TrafficPod::Create(const ReadVariable& read) {
   const auto create = [&](const client::Resource& resource, const Value& object) {
-    return AwaitCall(cluster_, [&](client::ObjectDone done) {
-      cluster_.client().Create({resource, spec().ns, "", ""}, object, {}, std::move(done));
-    });
+    return CreateObject(cluster_, {resource, spec().ns, "", ""}, object);
   };
   const auto headers = HeadersFromVariables(spec().header_variables, read);
   const auto pod = headers.ok() ? create(client::kPods, manifest_) : headers.status();
