@@ -61,16 +61,15 @@ class Runner {
         stop_(cluster, options.stopped, [this](const std::string& who) { Stop(who); }) {}
 
   ExperimentResult Play() {
-    if (Status ready = Prepare(); !ready.ok()) {
+    Status ready = SetUp();
+    if (ready.ok()) ready = AwaitSteadyState();
+    if (ready.ok()) ready = PrepareFaults();
+    if (!ready.ok()) {
       Doubt("before any fault was injected: " + ready.message());
     } else {
-      Say("the steady state holds");
-      claim_.Needs("probes held at the start",
-                   {.count = std::ssize(experiment_.steady_state) + std::ssize(experiment_.objectives),
-                    .one = "probe held at the start"});
-      for (const Probe& probe : experiment_.steady_state) timeline_.Add(cluster_.env().Now(), probe.name, kHolds);
-      Break();
-      Recover();
+      NoteSteadyState();
+      InjectFaults();
+      AwaitRecovery();
       Judge();
       if (options_.is_released) options_.on_hold_status(HoldStatus("ended", courses_, gap_));
     }
@@ -126,7 +125,7 @@ class Runner {
     result_.claim = claim_;
   }
 
-  Status Prepare() {
+  Status SetUp() {
     if (options_.keep_journal) {
       auto opened = OpenJournal(cluster_, experiment_, options_.run_id, options_.journal_namespace);
       if (!opened.ok()) return opened.status();
@@ -147,8 +146,10 @@ class Runner {
       if (Status applied = safe.ok() ? applier_.Apply(*safe) : safe.status(); !applied.ok()) return applied;
     }
     if (Status started = StartPrograms(); !started.ok()) return started;
-    if (Status started = steady_.Start(); !started.ok()) return started;
-    if (Status holds = AwaitSteadyState(); !holds.ok()) return holds;
+    return steady_.Start();
+  }
+
+  Status PrepareFaults() {
     if (Status known = CheckLateFields(experiment_, steady_, cluster_); !known.ok()) return known;
     // Whoever holds the faults may delete objects meanwhile, and so may an upgrade.
     if (!options_.is_released && !experiment_.faults.empty()) stored_.Note();
@@ -189,6 +190,14 @@ class Runner {
     return last.ok() ? last : Status(last.code(), last.message() + WhyPodsWait(experiment_, cluster_));
   }
 
+  void NoteSteadyState() {
+    Say("the steady state holds");
+    claim_.Needs("probes held at the start",
+                 {.count = std::ssize(experiment_.steady_state) + std::ssize(experiment_.objectives),
+                  .one = "probe held at the start"});
+    for (const Probe& probe : experiment_.steady_state) timeline_.Add(cluster_.env().Now(), probe.name, kHolds);
+  }
+
   Status StartPrograms() {
     return programs_.Start([this](const std::string& name) { Say("started " + name); });
   }
@@ -206,7 +215,7 @@ class Runner {
             .restart_programs = [this] { (void)StartPrograms(); }};
   }
 
-  void Break() {
+  void InjectFaults() {
     const Random random(options_.seed);
     Duration longest{};
     Duration patience = kMostWaiting;
@@ -376,7 +385,7 @@ class Runner {
   }
 
   // Whatever happened, all is undone.
-  void Recover() {
+  void AwaitRecovery() {
     limit_.Stop();
     const Time healed = EndOfFaults(courses_, cluster_);
     for (const auto& course : courses_) course->Stop();
