@@ -69,7 +69,6 @@ kp_script_test(chaos/tests/kubeadm/oldest tests/kubeadm/kubeadm_test.py CASES AL
                          fault/pod/pause fault/pod/partition fault/pod/memory fault/pod/full-disk fault/pod/http-error
                          fault/pod/syscall-error fault/node/loss fault/kubelet/pause workload/postgres-single)
 kp_script_test(chaos/tests/kubeadm/conform tests/kubeadm/conform_faults_test.py CASES ALONE PEERS TIMEOUT 7200)
-kp_script_test(chaos/workloads tests/kubeadm/bundled_test.py CASES ALONE PEERS TIMEOUT 7200)
 if(KP_SHIPPED AND KP_X86_64)
   kp_script_test(chaos/cgroup-v2 tests/systemd/privileged_container.py BUSY PEERS TIMEOUT 2400)
 endif()

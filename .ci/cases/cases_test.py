@@ -126,7 +126,7 @@ class Cases(unittest.TestCase):
         self.assertIn("is complete: 3 of 3", self.run_all("--resume"))
         self.assertEqual((self.build / "starts").read_text(), "one waits two\nwaits two\n")
 
-    def test_a_pass_counts_only_for_its_sources_unless_since_is_given(self):
+    def test_a_pass_of_the_first_tier_counts_only_for_its_sources_unless_since_is_given(self):
         self.declare("plain", "true")
         self.run_all()
         self.commit()
@@ -137,6 +137,56 @@ class Cases(unittest.TestCase):
         self.assertEqual(self.run_all("--resume", "--list"), "plain\n")
         self.run_all("--status", "--since", self.first)
         self.run_all("--status", "--since", later, code=1)
+
+    def second_tier(self, name, script, labels="peers"):
+        (self.root / f"{name}_test.py").write_text(script)
+        self.declare(name, f"{sys.executable} -B {self.root}/{name}_test.py", f'LABELS "{labels}"')
+
+    def test_a_pass_of_the_second_tier_counts_until_one_of_its_inputs_changes(self):
+        self.second_tier("reader", 'GUIDE = "guide.md"')
+        self.second_tier("other", "")
+        self.second_tier("whole", "", "checkout;peers")
+        (self.root / "guide.md").touch()
+        commit = self.commit()
+        self.run_all()
+        (self.root / "notes.md").touch()
+        self.assertEqual(self.run_all("--resume", "--list"), "whole\n")
+        (self.root / "guide.md").rename(self.root / "moved.md")
+        self.commit()
+        self.assertIn(f"at {commit}, but guide.md has changed: reader, whole\n", self.run_all("--status", code=1))
+        self.run_all("--status", "--case=other")
+        (self.root / "product.cc").touch()
+        self.assertIn("but product.cc has changed: other\n", self.run_all("--status", code=1))
+
+    def test_an_edit_during_a_run_voids_only_the_passes_that_depend_on_it(self):
+        self.second_tier("writer", 'open("../" + "notes.md", "w").close()')
+        self.second_tier("other", "")
+        commit = self.commit()
+        self.run_all("--case=writer")
+        self.run_all("--case=other")
+        self.assertEqual(self.column(2), {"writer": commit + "+", "other": commit})
+
+    def test_a_pass_at_an_unknown_commit_does_not_count(self):
+        self.second_tier("other", "")
+        commit = self.commit()
+        self.run_all()
+        self.record.write_text(self.record.read_text().replace(commit, "0123456789"))
+        self.assertIn("0123456789, which this clone lacks", self.run_all("--status", code=1))
+
+    def test_the_core_is_run_and_judged_alone(self):
+        self.suite("a", "one two fails")
+        core = self.record.with_name("core.txt")
+        core.write_text("# a comment\n\na::o*  # another\na::two\n")
+        self.commit()
+        self.run_all("--core", "--case=one")
+        self.assertIn("1 never ran: a::two", self.run_all("--core", "--status", code=1))
+        self.assertIn("The core is complete: 2 of 2", self.run_all("--core", "--resume"))
+        self.assertEqual((self.build / "starts").read_text(), "one\ntwo\n")
+        self.run_all("--core", "--status")
+        self.run_all("--status", code=1)
+        core.write_text("a::one\na::renamed\n")
+        for flags in [], ["--status"]:
+            self.assertIn("no case matches a::renamed", self.run_all("--core", *flags, code=2))
 
     def test_a_pass_with_uncommitted_changes_never_counts(self):
         self.declare("edits", "touch ../source")
@@ -158,7 +208,7 @@ class Cases(unittest.TestCase):
 
     def test_a_budget_goes_to_the_stalest_cases(self):
         self.suite("a", "new old slow failed")
-        self.record.write_text("case\toutcome\tcommit\tdate\tseconds\tcpu_seconds\n" + "".join(
+        self.record.write_text("case\toutcome\tcommit\tdate\tseconds\tcpu_seconds\tcommand\n" + "".join(
             f"a::{name}\t{outcome}\tabc\t{year}-01-01T00:00:00Z\t0\t0\n"
             for name, outcome, year in [("new", "pass", 2020), ("old", "pass", 2010), ("failed", "fail", 2021)]))
         self.assertEqual(self.run_all("--budget=1m", "--list").split(), ["a::slow", "a::failed", "a::old", "a::new"])

@@ -14,7 +14,8 @@ from pathlib import Path
 
 import record as records
 import selection
-from record import FAIL, NOT_RUN, PASS, BadInput, History, Record, Result
+from history import History, status
+from record import FAIL, NOT_RUN, PASS, BadInput, Record, Result
 from schedule import Schedule
 from suites import Suite, all_suites, declared
 
@@ -36,13 +37,14 @@ def fraction(text: str) -> tuple[int, int]:
 
 def parser_of_arguments() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(prog="./kubeproof test --all", description=__doc__, allow_abbrev=False)
-    parser.add_argument("--resume", action="store_true", help="skip the cases that have passed with these sources")
+    parser.add_argument("--core", action="store_true", help=f"take only the cases of {selection.CORE}")
+    parser.add_argument("--resume", action="store_true", help="skip the cases whose inputs are as at their last pass")
     parser.add_argument("--since", metavar="COMMIT", help="let passes at this commit and at later ones count instead")
     parser.add_argument("--shard", metavar="I/N", type=fraction, help="run only the Ith of N parts")
     parser.add_argument("--budget", type=duration, help="run the stalest cases, and start none after this time")
-    parser.add_argument("--case", metavar="REGEX", default="", help="run only the cases whose name has a match")
+    parser.add_argument("--case", metavar="REGEX", default="", help="take only the cases whose name has a match")
     parser.add_argument("--list", action="store_true", help="print the selected cases, and run nothing")
-    parser.add_argument("--status", action="store_true", help="say whether all cases have passed, and run nothing")
+    parser.add_argument("--status", action="store_true", help="say why passes are missing or stale, and run nothing")
     parser.add_argument("--merge", metavar="FILE", nargs="+", type=Path, help="add other records, and run nothing")
     parser.add_argument("--record", metavar="FILE", type=Path, help=f"default: {records.COMMITTED}")
     for short, long in SELECTORS.items():
@@ -53,11 +55,22 @@ def parser_of_arguments() -> argparse.ArgumentParser:
     return parser
 
 
-def chosen_cases(options: argparse.Namespace, suites: list[Suite]) -> list[str]:
+def narrowed(options: argparse.Namespace, record: Record) -> Record:
+    """Returns the part of the record that --core and --case select."""
+    cases = selection.core(options.root, record) if options.core else record
+    return {case: record[case] for case in cases if re.search(options.case, case)}
+
+
+def summary(options: argparse.Namespace, record: Record, history: History) -> tuple[bool, str]:
+    subject = "selection" if options.case else "core" if options.core else "record"
+    return status(narrowed(options, record), history, subject)
+
+
+def chosen_cases(options: argparse.Namespace, suites: list[Suite], wanted: Record) -> list[str]:
     selectors = [word for short in SELECTORS for pattern in vars(options)[short] for word in (short, pattern)]
     names = {test["name"] for test in declared(options.build, selectors)}
     suites = [suite for suite in suites if suite.name in names]
-    cases = [case for suite in suites for case in suite.cases if re.search(options.case, case)]
+    cases = [case for suite in suites for case in suite.cases if case in wanted]
     if not cases:
         raise BadInput("no case is selected")
     part = selection.shard(suites, *options.shard) if options.shard else set(cases)
@@ -65,11 +78,11 @@ def chosen_cases(options: argparse.Namespace, suites: list[Suite]) -> list[str]:
 
 
 def run(options: argparse.Namespace, record: Record, history: History) -> int:
-    suites = all_suites(options.build)
+    suites = all_suites(options.root, options.build)
     suite_of = {case: suite for suite in suites for case in suite.cases}
     record = {case: record.get(case, Result()) for case in suite_of}
-    cases = [case for case in chosen_cases(options, suites)
-             if not (options.resume and history.has_passed(record[case]))]
+    cases = [case for case in chosen_cases(options, suites, narrowed(options, record))
+             if not options.resume or history.gap(record[case])]
     if options.budget:
         cases = selection.stalest_first(cases, record)
     if options.list:
@@ -78,8 +91,8 @@ def run(options: argparse.Namespace, record: Record, history: History) -> int:
     records.write(options.record, record)
     schedule = Schedule(options.build, options.record, record, history, options.parallel,
                         time.time() + (options.budget or math.inf))
-    if schedule.commit.endswith(records.MODIFIED):
-        print("warning: the working tree has changes, so these results will not count for --resume or for a release")
+    if any(history.changed_input(schedule.changes, suite_of[case].command) for case in cases):
+        print("warning: inputs of these cases have uncommitted changes, so some results will not count")
     costs = {case: selection.cost(record[case], suite_of[case], options.parallel, os.cpu_count() or 1)
              for case in cases}
     while batch := selection.within(schedule.deadline - time.time(), cases, costs):
@@ -89,7 +102,7 @@ def run(options: argparse.Namespace, record: Record, history: History) -> int:
             order.sort(key=lambda suite: (suite.is_alone, -sum(costs.get(case, 0) for case in suite.cases)))
         schedule.run([(suite, [case for case in suite.cases if case in batch]) for suite in order])
     passed, failed, skipped = map(list(schedule.outcomes.values()).count, (PASS, FAIL, NOT_RUN))
-    print(records.status(record, history)[1])
+    print(summary(options, record, History(options.root, options.since))[1])
     print(f"This run: {passed} passed, {failed} failed, {skipped} not run.")
     return int(failed > 0)
 
@@ -99,7 +112,7 @@ def main() -> int:
     options, others = parser.parse_known_args()
     if others:
         if any(word.partition("=")[0] in ("--resume", "--since", "--shard", "--budget", "--case", "--list", "--status",
-                                          "--merge", "--record") for word in sys.argv):
+                                          "--merge", "--record", "--core") for word in sys.argv):
             parser.error(f"{others[0]} is not known, and other arguments of ctest cannot be combined with the record")
         print(f"warning: with {others[0]}, ctest runs the tests by itself, and no result is recorded", flush=True)
         os.chdir(options.build)
@@ -109,7 +122,8 @@ def main() -> int:
         parser.error("-j must be at least 1")
     if options.since and not (options.resume or options.status):
         parser.error("--since applies only to --resume and --status")
-    options.build, options.record = options.build.resolve(), options.record or options.root / records.COMMITTED
+    options.root, options.build = options.root.resolve(), options.build.resolve()
+    options.record = options.record or options.root / records.COMMITTED
     try:
         history = History(options.root, options.since)
         record = records.read(options.record) if options.record.exists() else {}
@@ -120,8 +134,8 @@ def main() -> int:
             records.write(options.record, record)
         if not (options.merge or options.status):
             return run(options, record, history)
-        is_complete, summary = records.status(record, history)
-        print(summary)
+        is_complete, text = summary(options, record, history)
+        print(text)
         return int(options.status and not is_complete)
     except (BadInput, OSError, re.error) as error:
         print(f"kubeproof test: {error}", file=sys.stderr)

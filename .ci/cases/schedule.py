@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from pathlib import Path
 
 import record as records
-from record import FAIL, History, Record, Result
+from history import History
+from record import FAIL, MODIFIED, Record, Result
 from suites import Run, Suite
 
 SHOWN_LINES = 60
@@ -17,17 +18,19 @@ class Schedule:
     def __init__(self, build: Path, path: Path, record: Record, history: History, slots: int, deadline: float) -> None:
         self.build, self.path, self.record, self.history = build, path, record, history
         self.slots, self.deadline = slots, deadline
-        self.commit = history.current(os.environ.pop("KP_BUILT_COMMIT", "") or "HEAD")
+        built = os.environ.pop("KP_BUILT_COMMIT", "") or "HEAD"
+        self.commit = history.git("rev-parse", "--short=10", built)[1] or "unknown"
+        self.changes = history.changes_now(self.commit) or frozenset()
         self.running: list[Run] = []
         self.outcomes: dict[str, str] = {}
 
-    def note(self, news: Iterable[tuple[str, str, float]]) -> None:
+    def note(self, suite: Suite, news: Iterable[tuple[str, str, float]]) -> None:
         for name, outcome, seconds in news:
             # Scripts are read while the run lasts, so a later edit means that other sources were tested.
-            if self.history.is_modified() or not self.history.git(
-                    "diff", "--quiet", self.commit, "--", ".", f":!{records.COMMITTED}")[0]:
-                self.commit = self.commit.removesuffix(records.MODIFIED) + records.MODIFIED
-            self.record[name] = Result(outcome, self.commit, time.strftime("%FT%TZ", time.gmtime()), seconds)
+            self.changes |= self.history.changes_now(self.commit) or frozenset()
+            commit = self.commit + MODIFIED * bool(self.history.changed_input(self.changes, suite.command))
+            self.record[name] = Result(outcome, commit, time.strftime("%FT%TZ", time.gmtime()), seconds,
+                                       command=suite.command)
             self.outcomes[name] = outcome
             records.write(self.path, self.record)
             print(f"{outcome:7} {seconds:6.0f} s  {name}", flush=True)
@@ -67,13 +70,13 @@ class Schedule:
                 time.sleep(0.2)
                 for run in list(self.running):
                     has_ended = run.has_ended()
-                    self.note(run.news())
+                    self.note(run.suite, run.news())
                     if has_ended:
-                        self.note(run.last_news())
+                        self.note(run.suite, run.last_news())
                         self.finish(run)
         finally:
             for run in list(self.running):
-                self.note(run.news())
+                self.note(run.suite, run.news())
                 run.interrupt()
                 self.finish(run)
         if signals:

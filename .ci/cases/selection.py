@@ -1,9 +1,25 @@
-"""The choice of cases for a shard, and for a time budget."""
+"""The choice of cases for the core, for a shard, and for a time budget."""
 
-from record import PASS, Record, Result
+from collections.abc import Collection
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+from record import PASS, BadInput, Record, Result
 from suites import Suite
 
+CORE = ".ci/cases/core.txt"
 UNKNOWN_SECONDS = 30
+
+
+def core(root: Path, cases: Collection[str]) -> set[str]:
+    """Returns the cases of the core. Each of its patterns must match, so that a renamed case cannot drop out."""
+    chosen: set[str] = set()
+    for line in (root / CORE).read_text("utf-8").splitlines():
+        if pattern := line.partition("#")[0].strip():
+            if not (matching := {case for case in cases if fnmatchcase(case, pattern)}):
+                raise BadInput(f"{CORE}: no case matches {pattern}")
+            chosen |= matching
+    return chosen
 
 
 def shard(suites: list[Suite], number: int, count: int) -> set[str]:

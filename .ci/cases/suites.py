@@ -26,6 +26,7 @@ class Suite(NamedTuple):
     locks: frozenset[str]
     timeout: float
     cases: tuple[str, ...]  # a suite without CASES has one, with the suite's name
+    command: str  # as inputs.py needs it
 
     def full_name(self, case: str) -> str:
         return f"{self.name}::{case}"
@@ -61,11 +62,24 @@ def list_cases(test: dict[str, Any]) -> list[str]:
     return names
 
 
-def all_suites(build: Path) -> list[Suite]:
+def portable_command(test: dict[str, Any], root: Path, build: Path) -> str:
+    """Returns the command without the paths of this machine, or "" if the test may depend on any file.
+
+    That holds for the first tier, which is cheap and includes the linters, and for tests of the whole checkout.
+    """
+    if "peers" not in test.get("LABELS", []) or "checkout" in test["LABELS"]:
+        return ""
+    words, python = test.get("command", []), str(root / ".ci/python")  # ctest omits a program that is not built
+    words = words[words.index(python) + 1:] if python in words else words
+    return " ".join(" ".join(words).replace(f"{build}/", "BUILD/").replace(f"{root}/", "").split())
+
+
+def all_suites(root: Path, build: Path) -> list[Suite]:
     suites = []
     for test in declared(build, []):
         suite = Suite(test["name"], test.get("PROCESSORS", 1), test.get("RUN_SERIAL", False),
-                      frozenset(test.get("RESOURCE_LOCK", [])), test.get("TIMEOUT", 300), (test["name"],))
+                      frozenset(test.get("RESOURCE_LOCK", [])), test.get("TIMEOUT", 300), (test["name"],),
+                      portable_command(test, root, build))
         cases = list_cases(test) if "cases" in test.get("LABELS", []) else []
         suites.append(suite._replace(cases=tuple(map(suite.full_name, cases)) or suite.cases))
     return suites

@@ -13,6 +13,14 @@ if(NOT (KP_ONLY_SHARED OR KP_SANITIZE OR KP_FUZZ))
   file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/shipped)
 endif()
 
+# The tests of the first tier that the second one repeats with the binary of a release. Both binaries have the same objects,
+# so these are the tests in which static linking can matter: they look up names or users, start the binary again or a
+# program that it contains, or enter namespaces. `controls` runs each command that has a verdict.
+set(KP_REPEATED agent/containerd agent/undo bindings/ci charts/callers completion conform/quick conformance/company
+    conformance/containers conformance/dual-stack controls egress envtest experiments/install experiments/schedule
+    hunt/operator/confinement reference/containers/containerd reference/containers/pulls rootless spread
+    stock/ControlPlane stock/downloads traced upgrade)
+
 # kp_test(NAME [options] COMMAND WORD...) runs in the build directory.
 #   TIMEOUT S   in seconds; 300 by default
 #   BUSY        it counts as two tests, because it keeps more than one core busy
@@ -23,17 +31,17 @@ endif()
 #   NOT_RUN N   the exit code by which it says "not run"; 77 by default
 #   CASES       it has cases that are selected and recorded one by one (fixtures/testing/harness/cases.py)
 #   FIXTURE     it builds or installs something, and runs before the tests that name it with NEEDS
-#   CHECKOUT    it tests the checkout, so the binary of a release cannot replace the one that the wrapper runs
+#   CHECKOUT    it tests the checkout, so it keeps the wrapper's binary, and any change makes its pass stale
 #   ENVIRONMENT NAME=VALUE...
 #
-# A test of the second tier uses the binary of a release. A test of the first tier uses the wrapper's binary, and is
-# repeated in the second tier as shipped/NAME.
+# A test of the second tier uses the binary of a release. A test of the first tier uses the wrapper's binary. One
+# in KP_REPEATED is repeated in the second tier as shipped/NAME.
 function(kp_test name)
   cmake_parse_arguments(PARSE_ARGV 1 ARG "ALONE;BACKGROUND;BUSY;CASES;CHECKOUT;FIXTURE;PEERS" "COST;NEEDS;NOT_RUN;TIMEOUT"
                         "COMMAND;ENVIRONMENT")
   list(TRANSFORM ARG_COMMAND REPLACE "^kubeproof$" ${KP_PROGRAM} AT 0)
   set(directory ${CMAKE_BINARY_DIR})
-  if(KP_SHIPPED AND KP_PROGRAM IN_LIST ARG_COMMAND AND NOT ARG_CHECKOUT)
+  if(KP_SHIPPED AND KP_PROGRAM IN_LIST ARG_COMMAND AND NOT ARG_CHECKOUT AND (ARG_PEERS OR name IN_LIST KP_REPEATED))
     if(NOT ARG_PEERS)
       kp_add_test(${name})
       set(name shipped/${name})
@@ -79,6 +87,9 @@ function(kp_add_test name)
   endif()
   if(ARG_CASES)
     set_property(TEST ${name} APPEND PROPERTY LABELS cases)
+  endif()
+  if(ARG_CHECKOUT)
+    set_property(TEST ${name} APPEND PROPERTY LABELS checkout)
   endif()
   if(ARG_FIXTURE)
     set_tests_properties(${name} PROPERTIES FIXTURES_SETUP ${name})

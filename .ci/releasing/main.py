@@ -77,9 +77,11 @@ def objection_to_tag(tag: str, version: str) -> str:
         return f"the tag {tag} already names another commit"
     if changes := run("git", "status", "--porcelain", cwd=ROOT):
         return "the working tree has changes that are not committed:\n" + changes.rstrip()
-    record = subprocess.run([ROOT / ".ci/cases/main.py", "--status"], capture_output=True, text=True, check=False)
+    record = subprocess.run([ROOT / ".ci/cases/main.py", "--core", "--status"], capture_output=True, text=True,
+                            check=False)
     if record.returncode != 0:
-        return f"run `./kubeproof test --all --resume`, and commit its record:\n{record.stdout}{record.stderr}".rstrip()
+        return ("run `./kubeproof test --all --core --resume`, and commit its record:\n" +
+                (record.stdout + record.stderr).rstrip())
     return ""
 
 

@@ -27,6 +27,7 @@ SOURCES = {
     "LICENSE": "the licence\n",
     ".gitignore": "/build/\n__pycache__/\n",
     "docs/upgrade-notes.md": "# Upgrade notes\n\n## 0.7.1\n",
+    ".ci/cases/core.txt": "some\n",
     "main.c": "#include <zlib.h>\nint main(void) { return *zlibVersion() == 0; }\n",
     "used.cc": '#include <stdio.h>\n#include <zlib.h>\n#include "used.h"\n',
     "used.h": "#include <nlohmann/json.hpp>\n",
@@ -219,16 +220,17 @@ class ReleaseTest(unittest.TestCase):
     def record_a_pass(self):
         commit = subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=self.root, text=True).strip()
         (self.root / ".ci/cases/record.tsv").write_text(
-            f"case\toutcome\tcommit\tdate\tseconds\tcpu_seconds\nsome\tpass\t{commit}\t2027-01-01T00:00:00Z\t1\t1\n")
+            "case\toutcome\tcommit\tdate\tseconds\tcpu_seconds\tcommand\nother\tnever\t-\t-\t0\t0\n"
+            f"some\tpass\t{commit}\t2027-01-01T00:00:00Z\t1\t1\n")
         self.commit()
 
-    def test_a_tag_needs_a_complete_record_of_these_sources(self):
-        self.assertIn("0 of 0 cases", self.release("package", "--tag", "v0.7.1", code=2))
+    def test_a_tag_needs_a_current_pass_of_each_core_case(self):
+        self.assertIn("no case matches some", self.release("package", "--tag", "v0.7.1", code=2))
         self.record_a_pass()
         self.assertIn("--tag needs --repository", self.release("package", "--tag", "v0.7.1", code=2))
         (self.root / "LICENSE").write_text("changed")
         self.commit()
-        self.assertIn("1 passed only with other sources", self.release("package", "--tag", "v0.7.1", code=2))
+        self.assertIn("but LICENSE has changed: some", self.release("package", "--tag", "v0.7.1", code=2))
 
     def test_wrong_arguments_are_refused(self):
         self.assertIn("no step 'publish'", self.release("publish", code=2))

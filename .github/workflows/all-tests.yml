@@ -59,6 +59,9 @@ jobs:
           pattern: shard-*
           merge-multiple: true
           path: build/shards
+      - uses: actions/setup-python@v6  # the imports of the scripts are parsed
+        with:
+          python-version-file: .python-version
       - run: ./kubeproof test --all --status --merge build/shards/*.tsv
       - if: always()
         uses: actions/upload-artifact@v7

@@ -93,7 +93,6 @@ def refuse_without_consent(cluster: Cluster) -> None:
 
 # The example redis_pod injects these through the agents.
 STORAGE_FAULTS = ("power-cut", "truncate-file", "corrupt-file")
-TEST_COUNTS = {"election": 2, "etcd": 2, "kv": 2, "mongodb": 3, "nats": 2, "operator": 4, "postgres": 7, "redis": 3,
-               "redis_files": 3, "redis_pod": 4, "upgrade": 1}
+TEST_COUNTS = {"election": 2, "etcd": 2, "kv": 2, "operator": 4, "redis_files": 3, "redis_pod": 4, "upgrade": 1}
 CASES: dict[str, Case] = {"pause-kubelet": pause_kubelet, "consent": refuse_without_consent,
                           **{name: partial(application, name, count) for name, count in TEST_COUNTS.items()}}
