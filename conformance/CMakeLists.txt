@@ -34,6 +34,8 @@ kp_test(conformance/cases/containers BUSY PEERS TIMEOUT 3600
         COMMAND sh -c "unshare --mount true || exit 77 && exec \"$@\"" sh ${CMAKE_CURRENT_SOURCE_DIR}/official/confine
                 ${KP_PROGRAM} conform --backend process --real-containers --area documented --out cases-containers)
 kp_script_test(conformance/kubectl kubectl/kubectl_test.py BUSY TIMEOUT 900 COST 120)
+kp_script_test(conformance/kubectl/all-versions kubectl/kubectl_test.py BUSY PEERS TIMEOUT 900
+               ARGUMENTS --kubeproof ${KP_PROGRAM} --all-versions)
 kp_script_test(conformance/by_hand kubectl/by_hand_test.py)
 kp_script_test(conformance/containers containers/compare.py TIMEOUT 600 ARGUMENTS ${KP_PROGRAM})
 kp_script_test(conformance/etcd etcd/etcd_test.py BUSY PEERS TIMEOUT 400)

@@ -13,6 +13,12 @@ if(NOT (KP_ONLY_SHARED OR KP_SANITIZE OR KP_FUZZ))
   file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/shipped)
 endif()
 
+# Many tests import the Python package with -B or PYTHONDONTWRITEBYTECODE, and each would compile it again.
+file(GLOB KP_PYTHON_MODULES CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/bindings/python/*kubeproof/*.py)
+add_custom_command(OUTPUT bytecode.stamp COMMAND ${KP_PYTHON3} -m compileall -q ${KP_PYTHON_MODULES}
+                   COMMAND ${CMAKE_COMMAND} -E touch bytecode.stamp DEPENDS ${KP_PYTHON_MODULES} VERBATIM)
+add_custom_target(kp_bytecode ALL DEPENDS bytecode.stamp)
+
 # The tests of the first tier that the second one repeats with the binary of a release. Both binaries have the same objects,
 # so these are the tests in which static linking can matter: they look up names or users, start the binary again or a
 # program that it contains, or enter namespaces. `controls` runs each command that has a verdict.

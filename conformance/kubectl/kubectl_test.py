@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Drives a cluster of `kubeproof up` with every kubectl on this machine.
+"""Drives a cluster of `kubeproof up` with kubectl.
 
-    kubectl_test.py --kubeproof PROGRAM [--only TEXT] [--keep] [-v]
+    kubectl_test.py --kubeproof PROGRAM [--all-versions] [--only TEXT] [--keep] [-v]
 
-The version of the baseline runs all tests, each other one the smoke tests, and so does the baseline's on a stock
-etcd, where there is one. Exits 0 (passed), 1, or 77 when
-there is no kubectl at all.
+The version of the baseline runs all tests, and the smoke tests on a stock etcd, where there is one. The oldest and the
+newest version on this machine run the smoke tests, and with --all-versions so do those in between. Exits 0 (passed), 1,
+or 77 when there is no kubectl at all.
 """
 
 import concurrent.futures
@@ -137,6 +137,7 @@ def run(programs, options, kubeproof, clusters):
 
 def main():
     parser = argument_parser()
+    parser.add_argument("--all-versions", action="store_true")
     parser.add_argument("--only", default="")
     parser.add_argument("--keep", action="store_true", help="the cluster, until Enter")
     parser.add_argument("-v", action="store_true")
@@ -145,6 +146,8 @@ def main():
     programs = find_programs(os.path.join(os.path.dirname(program), "kubectl-of-debian"))
     if not programs:
         not_run("no kubectl; the package kubernetes-client has one")
+    if not options.all_versions:
+        programs = [each for each in programs if each in (programs[0], programs[-1]) or each.version == BASELINE]
     print(f"{len(programs)} kubectl: " + ", ".join("%d.%d (%s)" % (*p.version, p.path) for p in programs), flush=True)
 
     clusters, left = [], []

@@ -3,7 +3,7 @@
 import glob
 import os
 
-from harness.kubectl import KubectlCase
+from harness.kubectl import POLL_INTERVAL_S, KubectlCase
 from harness.waiting import wait_until
 
 MANIFEST = """
@@ -30,7 +30,7 @@ class StaticPods(KubectlCase):
         os.rename(os.path.join(self.folder, "." + file), os.path.join(self.folder, file))
 
     def eventually(self, what, condition):
-        self.assertTrue(wait_until(condition, 30), what)
+        self.assertTrue(wait_until(condition, 30, POLL_INTERVAL_S), what)
 
     def running(self, name):
         return "Running" in self.run_kubectl(f"get pod {name}").out

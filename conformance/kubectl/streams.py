@@ -10,7 +10,7 @@ import socket
 import subprocess
 import urllib.request
 
-from harness.kubectl import TIMEOUT, KubectlCase
+from harness.kubectl import POLL_INTERVAL_S, TIMEOUT, KubectlCase
 from harness.waiting import wait_until
 
 POD = """
@@ -58,7 +58,7 @@ class RunningPod(KubectlCase):
         return subprocess.Popen(self.arguments(command), cwd=self.cluster.home, env=self.environment, **options)
 
     def eventually(self, what, holds):
-        self.assertTrue(wait_until(holds, 20, interval_s=0.1), what)
+        self.assertTrue(wait_until(holds, 20, POLL_INTERVAL_S), what)
 
 
 class Streams(RunningPod):

@@ -314,6 +314,8 @@ def find_helm() -> None:
     except Missing as error:
         not_run(f"Helm cannot be installed: {error}")
     os.environ["PATH"] = os.pathsep.join([*map(str, directories), os.environ["PATH"]])
+    # Each Helm lives for a moment, and would spend a third of its CPU time on its threads and on collecting garbage.
+    os.environ.update(GOGC="800", GOMAXPROCS="1")
 
 
 if __name__ == "__main__":
