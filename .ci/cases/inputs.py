@@ -141,8 +141,9 @@ class Inputs:
             text, modules = re.sub(r"(?m)^\s*#.*|\$\w+(?=/)", "", source.decode(errors="replace")), []
         if path == WRAPPER or not (source.startswith(b"#!") or matches(path, FOLLOWED)):
             return text if matches(path, DOCUMENTS) else "", []  # some cases run the commands of a document
+        places = [*map(str, Path(path).parents), *IMPORT_PATH]
         stems = [str(Path(place, *module.split(".")[:end])) for module in modules
-                 for end in range(1, module.count(".") + 2) for place in (*Path(path).parents, *IMPORT_PATH)]
+                 for end in range(1, module.count(".") + 2) for place in places]
         named = [stem + end for stem in stems for end in (".py", "/__init__.py") if stem + end in self.files]
         for word in set(re.findall(FILE_NAME, text)):
             named += self._named_by(word.lstrip("/"), posixpath.dirname(path))
