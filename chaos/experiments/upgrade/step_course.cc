@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "chaos/experiments/runner/faults/break_at_work.h"
+#include "chaos/experiments/runner/faults/fault_factory.h"
 #include "fixtures/backends/cluster/upgradable.h"
 #include "fixtures/backends/drain.h"
 #include "fixtures/injection/faults/fault_port.h"

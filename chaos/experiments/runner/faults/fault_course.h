@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "chaos/experiments/runner/faults/break_at_work.h"
+#include "chaos/experiments/runner/faults/fault_factory.h"
 #include "chaos/experiments/runner/faults/log_entries.h"
 #include "chaos/experiments/runner/faults/object_changes.h"
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "chaos/experiments/runner/cluster/workload_status.h"
-#include "chaos/experiments/runner/faults/break_at_work.h"
+#include "chaos/experiments/runner/faults/fault_factory.h"
 #include "chaos/experiments/runner/faults/experiment_journal.h"
 #include "chaos/experiments/runner/faults/object_edits.h"
 #include "chaos/experiments/runner/faults/shortfall.h"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "chaos/agent/orders.h"
-#include "chaos/experiments/runner/faults/break_at_work.h"
+#include "chaos/experiments/runner/faults/fault_factory.h"
 
 namespace kp::chaos {
 

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "chaos/experiments/runner/faults/break_at_work.h"
+#include "chaos/experiments/runner/faults/fault_factory.h"
 
 namespace kp::chaos {
 

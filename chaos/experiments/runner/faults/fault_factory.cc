@@ -1,4 +1,4 @@
-#include "chaos/experiments/runner/faults/break_at_work.h"
+#include "chaos/experiments/runner/faults/fault_factory.h"
 
 #include <algorithm>
 #include <map>
