@@ -150,13 +150,14 @@ PYTHON_LAYERS = {
     "pods": "client_pod connections containers forwarding log_keeper pod_ports pod_traffic simulated_helm "
             "socket_routing traffic verbs",
     "systems": "application deployment servers supervised_kill supervised_storage",
-    "faults": "fault_effects faults injecting injector remote_faults",
+    "faults": "fault_witnesses faults injecting injector remote_faults",
     "runs": "base_workload caller client_loop connector final_reads interruption kill_timing named_faults recorder "
             "recovery recurring run runner",
     "facade": "cluster guest machine_guards obstacles processes",
     "library": "checked_workload collection_workloads experiment lock_workload log_anomalies log_workload nemesis "
                "snapshot_workloads stateful transaction_workload value_workloads workload workloads",
     "entry points": "__init__ again chaostoolkit image_command pytest_findings pytest_plugin pytest_pods "
-                    "pytest_conform pytest_keeping pytest_remote pytest_results pytest_session session_claim wheel "
+                    "pytest_conform pytest_keeping pytest_remote pytest_results pytest_run pytest_session "
+                    "session_claim wheel "
                     "pytest_default_config pytest_directory pytest_mistakes pytest_pending pytest_redaction",
 }

@@ -1,19 +1,13 @@
 #include "chaos/faults/fault_interval.h"
 
 #include <algorithm>
-
-#include "fixtures/injection/faults/fault_table.h"
+#include <utility>
 
 namespace kp::chaos {
 
 Duration Around(Duration mean, Random& random) {
   return Duration(random.Between(mean.count() / 2, mean.count() * 3 / 2));
 }
-
-FaultInterval::FaultInterval(const FaultSpec& fault, Random random)
-    : every_(fault.every),
-      lasts_(InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kLasts) ? fault.lasts : Duration(0)),
-      random_(random) {}
 
 Duration FaultInterval::Next() {
   // Else a short run would end before much had come.

@@ -1,8 +1,8 @@
 // When a fault that comes again and again begins and ends.
 #pragma once
 
-#include "chaos/faults/fault_spec.h"
 #include "reference/base/random.h"
+#include "reference/base/time.h"
 
 namespace kp::chaos {
 
@@ -11,7 +11,8 @@ Duration Around(Duration mean, Random& random);
 
 class FaultInterval {
  public:
-  FaultInterval(const FaultSpec& fault, Random random);
+  // `lasts` is 0 for a fault that is over at once.
+  FaultInterval(Duration every, Duration lasts, Random random) : every_(every), lasts_(lasts), random_(random) {}
 
   // How long until it begins for the first time; then, in turn, how long it lasts and how long until it begins again.
   // Of one that is over at once only the latter.
@@ -21,7 +22,7 @@ class FaultInterval {
 
  private:
   Duration every_;
-  Duration lasts_;  // nothing: it is over at once
+  Duration lasts_;
   Random random_;
   bool first_ = true;
   bool on_ = false;

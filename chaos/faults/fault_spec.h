@@ -25,6 +25,8 @@ struct FaultSpec {
   double probability = 0;
 
   std::string name() const { return std::string(InfoOf(kind, Scope::kProcess).name); }
+  // Returns `lasts`, or 0 for a fault that is over at once.
+  Duration duration() const { return InfoOf(kind, Scope::kProcess).Has(fixtures::kLasts) ? lasts : Duration(0); }
   std::string ToString() const;  // as it is parsed
 };
 

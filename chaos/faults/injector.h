@@ -1,59 +1,61 @@
-// Begins and ends faults by their names, on drawn or chosen targets, and counts those that had an effect.
+// The process faults of one run, by name, with a count of those that had an effect.
 #pragma once
 
 #include <map>
 #include <memory>
 #include <string>
-#include <vector>
 
-#include "chaos/faults/active_fault.h"
-#include "chaos/faults/fault_spec.h"
-#include "chaos/faults/resolved_fault.h"
-#include "chaos/faults/store_admin.h"
-#include "reference/base/completion.h"
+#include "chaos/faults/process_fault.h"
+#include "chaos/faults/timed_fault.h"
 
 namespace kp::chaos {
 
+// The number of faults of one name that have begun, and of those that were shown to have had an effect.
+struct Tally {
+  int begun = 0;
+  int bit = 0;
+};
+
 class Injector {
  public:
-  // The faults were checked with CheckFaults.
-  Injector(fixtures::Cluster& cluster, uint64_t seed);
-  ~Injector();  // heals
+  // `seed` decides the targets that are drawn. The destructor calls HealAll.
+  Injector(fixtures::Cluster& cluster, uint64_t seed, const FaultWitnesses& witnesses = {});
+  ~Injector();
   Injector(const Injector&) = delete;
   Injector& operator=(const Injector&) = delete;
 
-  // "store-1", as the members say; "" when none leads.
-  void FindLeader(Completion<std::string> done);
-  // Draws the targets, and does it. An error when it came to nothing: no leader to kill, a store that refused.
+  // See ProcessFaultContext::FindLeader.
+  void FindLeader(Completion<std::string> done) { context_->FindLeader(std::move(done)); }
+
+  // Draws the targets of a fault that has passed CheckFaults, and holds the fault until End or HealAll. An earlier
+  // fault of its kind ends. `done` receives the targets, or an error if there are none or the cluster has refused.
   void Begin(const FaultSpec& fault, Completion<Result<ResolvedFault>> done);
-  // The same without a draw.
+  // Does the same with these exact targets.
   void Begin(const ResolvedFault& fault, Completion<Result<ResolvedFault>> done);
-  // Ends the last one of this kind. False when it had no effect.
+  // Ends the fault of this kind that Begin has injected. Returns whether it was shown to have had an effect.
   bool End(FaultKind kind);
-  // Ends all there is.
+
+  // Injects a fault for `duration`, beside any others of its kind, and counts it under `name`. `on_ended` is called
+  // when a fault that has begun is undone.
+  void Inject(const std::string& name, const ResolvedFault& fault, Duration duration,
+              Completion<Result<ResolvedFault>> done, std::function<void()> on_ended);
+
+  // Ends all faults of the cluster's processes, also those of others, and starts the processes that are down. A fault
+  // that is still beginning is dropped with its completion.
   void HealAll();
 
-  // By name.
+  // A fault's effect is counted when it ends.
   const std::map<std::string, Tally>& tallies() const { return tallies_; }
 
  private:
-  std::vector<std::string> ProcessesFor(FaultKind kind);
-  bool StallDisks(const ResolvedFault& fault, Duration time);
-  void CutAfterWrite(const ResolvedFault& fault, uint64_t stalled_before, Time deadline,
-                     const Completion<Result<ResolvedFault>>& done);
-  void BeginNow(const ResolvedFault& fault, const Completion<Result<ResolvedFault>>& done);
-  void Administer(const ResolvedFault& fault, Completion<Status> done);
-  void RestartNext(std::vector<std::string> left, Completion<Status> done);
+  bool HasShownEffect(const TimedFault& fault) const;
+  void Run(const std::string& name, std::unique_ptr<ProcessFault> fault, FaultTiming timing,
+           Completion<Result<ResolvedFault>> done, std::function<void()> on_ended = nullptr);
 
-  fixtures::Cluster& cluster_;
-  fixtures::FaultPort* port_;  // null where only the store's own API is there
-  StoreAdmin admin_;
-  Random random_;
-  // By name, and so are ended: the order is a part of what a seed gives.
-  std::map<std::string, ActiveFault> active_;
+  const std::shared_ptr<ProcessFaultContext> context_;
+  const FaultWitnesses witnesses_;
+  std::multimap<std::string, std::unique_ptr<TimedFault>> faults_;
   std::map<std::string, Tally> tallies_;
-  runtime::Timer step_;
-  Alive alive_;
 };
 
 }  // namespace kp::chaos

@@ -16,20 +16,22 @@ constexpr size_t kMostLogEntries = 1000;
 // Without a pause. Who waits for hours meets fewer and fewer: thousands more would show nothing new.
 constexpr int kDenseFaults = 500;
 
+NemesisOptions WithChoices(NemesisOptions options, fixtures::FaultPort& port) {
+  if (options.schedule.choices.empty()) options.schedule.choices = ChoicesOf(port);
+  return options;
+}
+
 }  // namespace
 
 Nemesis::Nemesis(fixtures::Cluster& cluster, NemesisOptions options)
     : cluster_(cluster),
       port_(*cluster.faults()),
-      options_(std::move(options)),
+      options_(WithChoices(std::move(options), port_)),
       schedule_(port_.Processes(), Random(options_.seed).Fork("nemesis/schedule"), options_.schedule),
       budget_(port_.Processes()),
       random_(Random(options_.seed).Fork("nemesis")),
-      next_(cluster.env()) {}
-
-Nemesis::~Nemesis() {
-  if (active_) port_.HealAll();
-}
+      next_(cluster.env()),
+      injector_(cluster, options_.seed, {.needs_busy_targets = true}) {}
 
 void Nemesis::Note(const std::string& event, const std::string& detail) {
   if (log_.size() < kMostLogEntries) log_.push_back({cluster_.env().Now().time_since_epoch(), "fault", event, detail});
@@ -45,12 +47,9 @@ void Nemesis::Stop() {
   if (!active_) return;
   active_ = false;
   next_.Stop();
-  for (const auto& [id, fault] : under_way_) CountEffect(fault);
-  under_way_.clear();
-  if (std::exchange(lasting_, 0) > 0) broken_ = cluster_.env().Now();
-  ends_.clear();
+  injector_.HealAll();
+  refunds_.clear();
   budget_.Clear();
-  port_.HealAll();
   Note("heal", "all");
 }
 
@@ -71,54 +70,32 @@ bool Nemesis::Allows(const fixtures::Fault& fault) const {
   return budget_.Allows(fault);
 }
 
-void Nemesis::CountEffect(const UnderWay& fault) {
-  if (fault.active.HadEffect()) ++tallies_[std::string(fault.planned.Name())].bit;
-}
-
-void Nemesis::After(Duration time, std::function<void()> step) {
-  ends_.emplace_back(std::make_unique<runtime::Timer>(cluster_.env()))->Start(time, std::move(step));
-}
-
 void Nemesis::Inject(const PlannedFault& planned) {
-  const fixtures::Fault& fault = planned.fault;
-  if (!Allows(fault)) return;
-  Result<ActiveFault> begun = ActiveFault::Begin(port_, planned.Parts());
+  if (!Allows(planned.fault)) return;
   const std::string name(planned.Name());
-  Note(name, planned.ToString() + (begun.ok() ? "" : ": " + begun.status().ToString()));
-  if (!begun.ok()) return;
-  ++tallies_[name].begun;
-  broken_ = cluster_.env().Now();
-  const int id = ++last_id_;
-  under_way_.emplace(id, UnderWay{planned, *std::move(begun)});
-  if (!InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kLasts)) return;
-  ++lasting_;
-  if (fault.kind == FaultKind::kStallDisk) ends_itself_ = std::max(ends_itself_, *broken_ + planned.duration);
-  budget_.Charge(fault);
-  After(planned.duration, [this, id] { End(id); });
-  if (!InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kDisables)) return;
-  After(planned.duration + kCatchUp, [this, fault] { budget_.Refund(fault); });
+  const auto on_begun = [this, name, planned](const Result<ResolvedFault>& begun) {
+    Note(name, planned.ToString() + (begun.ok() ? "" : ": " + begun.status().ToString()));
+    if (begun.ok()) OnBegun(planned);
+  };
+  injector_.Inject(name, planned.Resolved(), planned.duration, on_begun, [this, planned] { OnEnded(planned); });
 }
 
-void Nemesis::End(int id) {
-  UnderWay& fault = under_way_.at(id);
-  const bool shows_later = InfoOf(fault.planned.fault.kind, Scope::kProcess).Has(fixtures::kShowsLater);
-  // Only the simulator counts what a stopped process has missed. Elsewhere, the effect is that it does not run.
-  const bool has_stopped =
-      InfoOf(fault.planned.fault.kind, Scope::kProcess).Has(fixtures::kEnds) || fault.active.HasStoppedProcesses();
-  if (has_stopped && cluster_.backend() != fixtures::Backend::kSim && !fault.active.HadEffect()) {
-    ++tallies_[std::string(fault.planned.Name())].bit;
-  }
-  if (!shows_later) CountEffect(fault);
-  Note("end", fault.planned.ToString());
+void Nemesis::OnBegun(const PlannedFault& planned) {
+  broken_ = cluster_.env().Now();
+  if (!InfoOf(planned.fault.kind, Scope::kProcess).Has(fixtures::kLasts)) return;
+  ++lasting_;
+  budget_.Charge(planned.fault);
+  if (planned.fault.kind == FaultKind::kStallDisk) ends_itself_ = std::max(ends_itself_, *broken_ + planned.duration);
+}
+
+void Nemesis::OnEnded(const PlannedFault& planned) {
+  if (!InfoOf(planned.fault.kind, Scope::kProcess).Has(fixtures::kLasts)) return;
   --lasting_;
   broken_ = cluster_.env().Now();
-  fault.active.End();
-  if (fault.planned.one_way) {
-    // Links heal in both directions, whichever was broken.
-    (void)port_.End(
-        {.kind = fault.planned.fault.kind, .process = fault.planned.fault.peer, .peer = fault.planned.fault.process});
-  }
-  if (!shows_later) under_way_.erase(id);
+  if (!active_) return;
+  Note("end", planned.ToString());
+  refunds_.remove_if([](const runtime::Timer& refund) { return !refund.pending(); });
+  refunds_.emplace_back(cluster_.env()).Start(kCatchUp, [this, planned] { budget_.Refund(planned.fault); });
 }
 
 bool Nemesis::Settle() {

@@ -2,14 +2,14 @@
 // whole again.
 #pragma once
 
+#include <list>
 #include <map>
-#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "chaos/faults/active_fault.h"
+#include "chaos/faults/injector.h"
 #include "chaos/faults/quorum_budget.h"
 #include "chaos/faults/schedule.h"
 #include "fixtures/backends/cluster/cluster.h"
@@ -30,7 +30,7 @@ class Nemesis {
  public:
   // The cluster has a FaultPort.
   Nemesis(fixtures::Cluster& cluster, NemesisOptions options);
-  ~Nemesis();
+  ~Nemesis() { Stop(); }
   Nemesis(const Nemesis&) = delete;
   Nemesis& operator=(const Nemesis&) = delete;
 
@@ -50,22 +50,16 @@ class Nemesis {
 
   // Times are the cluster's.
   const std::vector<reports::TimelineEntry>& log() const { return log_; }
-  // Faults by name. Effects are counted when a fault ends; where the back end counts none, none had one.
-  const std::map<std::string, Tally>& tallies() const { return tallies_; }
+  // Faults by name. A fault's effect is counted when it ends.
+  const std::map<std::string, Tally>& tallies() const { return injector_.tallies(); }
 
  private:
-  struct UnderWay {
-    PlannedFault planned;
-    ActiveFault active;
-  };
-
   void ScheduleNext();
   void Inject(const PlannedFault& planned);
   bool Allows(const fixtures::Fault& fault) const;
-  void End(int id);
-  void CountEffect(const UnderWay& fault);
+  void OnBegun(const PlannedFault& planned);
+  void OnEnded(const PlannedFault& planned);
   void Note(const std::string& event, const std::string& detail);
-  void After(Duration time, std::function<void()> step);
 
   fixtures::Cluster& cluster_;
   fixtures::FaultPort& port_;
@@ -79,13 +73,10 @@ class Nemesis {
   Time ends_itself_{};                         // when the last fault that cannot be undone is over
   std::set<std::string, std::less<>> spared_;  // components that are not killed
   std::vector<reports::TimelineEntry> log_;
-  std::map<std::string, Tally> tallies_;
-  std::map<int, UnderWay> under_way_;  // and those over whose effects may still come
-  int last_id_ = 0;
   int drawn_ = 0;  // since the start
   runtime::Timer next_;
-  // Ends of faults under way. All are undone by HealAll when they are dropped.
-  std::vector<std::unique_ptr<runtime::Timer>> ends_;
+  std::list<runtime::Timer> refunds_;  // to the budget
+  Injector injector_;
 };
 
 }  // namespace kp::chaos

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "fixtures/injection/faults/fault_table.h"
+#include "chaos/faults/fault_spec.h"
 #include "reference/base/check.h"
 
 namespace kp::chaos {
@@ -31,14 +31,17 @@ std::string_view PlannedFault::Name() const {
   }
 }
 
-std::vector<fixtures::Fault> PlannedFault::Parts() const {
-  std::vector<fixtures::Fault> parts = {fault};
+ResolvedFault PlannedFault::Resolved() const {
   // A stalled disk ends by itself.
-  if (fault.kind == FaultKind::kStallDisk) parts.front().amount = duration;
-  if (fault.peer.empty() || one_way) return parts;
-  parts.push_back(fault);
-  std::swap(parts.back().process, parts.back().peer);
-  return parts;
+  const Duration amount = fault.kind == FaultKind::kStallDisk ? duration : fault.amount;
+  ResolvedFault resolved{.kind = fault.kind, .amount = amount, .probability = fault.probability};
+  if (fault.peer.empty()) {
+    resolved.processes = {fault.process};
+  } else {
+    resolved.links.emplace_back(fault.process, fault.peer);
+    if (!one_way) resolved.links.emplace_back(fault.peer, fault.process);
+  }
+  return resolved;
 }
 
 std::string PlannedFault::ToString() const {
@@ -46,13 +49,24 @@ std::string PlannedFault::ToString() const {
   if (!fault.peer.empty()) text += (one_way ? " -> " : " | ") + fault.peer;
   if (fault.amount != Duration(0)) text += " by " + Rounded(fault.amount);
   if (fault.probability > 0) text += " of " + std::to_string(static_cast<int>(fault.probability * 100)) + "%";
-  if (!InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kShowsLater)) text += " for " + Rounded(duration);
+  if (InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kLasts)) text += " for " + Rounded(duration);
   return text;
 }
 
 std::string_view ComponentOf(std::string_view process) {
   if (process.starts_with("kubelet-")) return "kubelet";
   return process.substr(0, process.rfind('-'));
+}
+
+std::vector<Choice> ChoicesOf(fixtures::FaultPort& port) {
+  std::vector<Choice> choices;
+  for (const FaultInfo& fault : FaultsIn(Scope::kProcess)) {
+    const std::optional<FaultKind> need = NeedOf(fault.kind);
+    if (!fault.Has(fixtures::kInSchedules) || (need && fixtures::TargetsOf(port, *need) != port.Processes())) continue;
+    choices.push_back({fault.kind});
+    if (fault.kind == FaultKind::kPartition) choices.push_back({.kind = fault.kind, .one_way = true});
+  }
+  return choices;
 }
 
 Schedule::Schedule(std::vector<std::string> processes, Random random, ScheduleOptions options)
@@ -79,7 +93,8 @@ std::string Schedule::DrawProcess(FaultKind kind) {
   std::map<std::string_view, std::vector<std::string>> components;
   for (const std::string& process : processes_) components[ComponentOf(process)].push_back(process);
   const auto store = components.find("store");
-  if (InfoOf(kind, Scope::kProcess).Has(fixtures::kOnDisk) && store != components.end()) return DrawOf(store->second);
+  const bool is_of_store = InfoOf(kind, Scope::kProcess).Has(fixtures::kOnDisk) || !NeedOf(kind);
+  if (is_of_store && store != components.end()) return DrawOf(store->second);
   return DrawOf(std::next(components.begin(), static_cast<ptrdiff_t>(random_.Below(components.size())))->second);
 }
 
@@ -102,12 +117,15 @@ PlannedFault Schedule::Next() {
   const Choice choice = DrawChoice();
   PlannedFault planned{.fault = {choice.kind}, .one_way = choice.one_way};
   fixtures::Fault& fault = planned.fault;
+  const FaultInfo& info = InfoOf(fault.kind, Scope::kProcess);
   fault.process = DrawProcess(fault.kind);
-  if (InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kOnLink)) fault.peer = DrawPeer(fault.process);
+  fault.probability = info.probability;
+  // The amount of a power cut is a wait before it, during which the budget would not know of the fault.
+  if (!info.Has(fixtures::kEnds)) fault.amount = info.amount;
+  if (info.Has(fixtures::kOnLink)) fault.peer = DrawPeer(fault.process);
   planned.gap = DrawBetween(random_, options_.least_gap, options_.most_gap) + restart_;
   planned.duration = DrawBetween(random_, options_.least_duration, options_.most_duration);
-  const bool ends_apiserver =
-      InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kEnds) && ComponentOf(fault.process) == "apiserver";
+  const bool ends_apiserver = info.Has(fixtures::kEnds) && ComponentOf(fault.process) == "apiserver";
   restart_ = ends_apiserver ? options_.slow_restart : Duration(0);
   if (fault.kind == FaultKind::kDelay) fault.amount = DrawBetween(random_, 5ms, 400ms);
   // Below the validity of anything that is dated: certificates, leases by wall clock would be another test.

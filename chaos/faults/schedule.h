@@ -5,7 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "fixtures/injection/faults/fault.h"
+#include "chaos/faults/resolved_fault.h"
+#include "fixtures/injection/faults/fault_port.h"
 #include "reference/base/random.h"
 #include "reference/base/time.h"
 
@@ -20,7 +21,7 @@ struct PlannedFault {
   Duration duration{};   // until it is undone
 
   std::string_view Name() const;  // "partition", "one-way-partition"
-  std::vector<fixtures::Fault> Parts() const;
+  ResolvedFault Resolved() const;
   std::string ToString() const;  // "partition store-0 | store-1 for 1.2s"
 };
 
@@ -30,14 +31,12 @@ struct Choice {
   bool one_way = false;
 };
 
+// Returns the faults with the trait kInSchedules that the port can inject into every process.
+std::vector<Choice> ChoicesOf(fixtures::FaultPort& port);
+
 struct ScheduleOptions {
-  // What the back end can do. The simulator can do these.
-  std::vector<Choice> choices = {{FaultKind::kCrash},     {FaultKind::kPause},
-                                 {FaultKind::kPartition}, {FaultKind::kPartition, /*one_way=*/true},
-                                 {FaultKind::kDelay},     {FaultKind::kLoss},
-                                 {FaultKind::kReset},     {FaultKind::kFailSync},
-                                 {FaultKind::kStallDisk}, {FaultKind::kFullDisk},
-                                 {FaultKind::kClockSkew}};
+  // A Schedule needs at least one. A Nemesis takes ChoicesOf its cluster if there are none.
+  std::vector<Choice> choices = {};
   Duration least_gap = 50ms;
   Duration most_gap = 1s;
   Duration least_duration = 100ms;
@@ -50,7 +49,7 @@ struct ScheduleOptions {
 class Schedule {
  public:
   // `processes` in a fixed order, by names as fixtures::FaultPort has them.
-  Schedule(std::vector<std::string> processes, Random random, ScheduleOptions options = {});
+  Schedule(std::vector<std::string> processes, Random random, ScheduleOptions options);
   PlannedFault Next();
 
  private:

@@ -5,14 +5,21 @@
 #include <map>
 #include <set>
 
+#include "fixtures/backends/simulated/sim_cluster.h"
+
 namespace kp::chaos {
 namespace {
 
 const std::vector<std::string> kProcesses = {
     "apiserver-0", "controller-manager-0", "kubelet-node-1", "kubelet-node-2", "store-0", "store-1", "store-2"};
 
+const std::vector<Choice>& SimulatedChoices() {
+  static const std::vector<Choice> choices = ChoicesOf(*fixtures::SimCluster({.store_only = true}).faults());
+  return choices;
+}
+
 std::vector<PlannedFault> Draw(uint64_t seed, int count) {
-  Schedule schedule(kProcesses, Random(seed));
+  Schedule schedule(kProcesses, Random(seed), {.choices = SimulatedChoices()});
   std::vector<PlannedFault> faults;
   for (int i = 0; i < count; ++i) faults.push_back(schedule.Next());
   return faults;
@@ -30,7 +37,7 @@ TEST(Schedule, IsTheSameForTheSameSeedOnly) {
 
 TEST(Schedule, DrawsEveryChoiceBeforeAnyTwice) {
   std::set<std::string_view> names;
-  for (const PlannedFault& fault : Draw(3, static_cast<int>(ScheduleOptions().choices.size()))) {
+  for (const PlannedFault& fault : Draw(3, static_cast<int>(SimulatedChoices().size()))) {
     EXPECT_TRUE(names.insert(fault.Name()).second) << fault.ToString();
   }
 }
@@ -80,23 +87,25 @@ TEST(Schedule, OnlyDrawsTheKindsItMay) {
 // Programs read them in results.json.
 TEST(Schedule, NamesItsFaultsAsInReports) {
   std::set<std::string_view> names;
-  for (const PlannedFault& fault : Draw(3, static_cast<int>(ScheduleOptions().choices.size()))) {
+  for (const PlannedFault& fault : Draw(3, static_cast<int>(SimulatedChoices().size()))) {
     names.insert(fault.Name());
   }
-  EXPECT_EQ(names, (std::set<std::string_view>{"delay", "fail-sync", "full-disk", "kill", "loss", "one-way-partition",
-                                               "partition", "pause", "reset-streams", "skew-clock", "stall-disk"}));
+  for (const char* name : {"delay", "fail-sync", "full-disk", "kill", "loss", "one-way-partition", "partition", "pause",
+                           "reset-streams", "skew-clock", "stall-disk"}) {
+    EXPECT_TRUE(names.contains(name)) << name;
+  }
 }
 
 TEST(PlannedFault, BreaksALinkInBothDirectionsUnlessItSaysOne) {
   PlannedFault planned{.fault = {.kind = FaultKind::kPartition, .process = "store-0", .peer = "store-1"},
                        .duration = 1200ms};
   EXPECT_EQ(planned.ToString(), "partition store-0 | store-1 for 1.2s");
-  EXPECT_EQ(planned.Parts(),
+  EXPECT_EQ(planned.Resolved().Parts(),
             (std::vector<fixtures::Fault>{{.kind = FaultKind::kPartition, .process = "store-0", .peer = "store-1"},
                                           {.kind = FaultKind::kPartition, .process = "store-1", .peer = "store-0"}}));
   planned.one_way = true;
   EXPECT_EQ(planned.ToString(), "one-way-partition store-0 -> store-1 for 1.2s");
-  EXPECT_EQ(planned.Parts().size(), 1u);
+  EXPECT_EQ(planned.Resolved().Parts().size(), 1u);
 }
 
 }  // namespace

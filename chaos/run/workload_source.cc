@@ -20,7 +20,7 @@ constexpr Duration kRest = 100ms;
 WorkloadSource::WorkloadSource(const workloads::Workload& workload, const WorkloadOptions& options, uint64_t seed)
     : workload_(workload), options_(options), random_(Random(seed).Fork("load")) {
   for (const FaultSpec& fault : options.faults) {
-    FaultInterval interval(fault, Random(seed).Fork("load/" + fault.ToString()));
+    FaultInterval interval(fault.every, fault.duration(), Random(seed).Fork("load/" + fault.ToString()));
     const Duration first = interval.Next();
     faults_.push_back({fault, std::move(interval), first, fault.ToString()});
   }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "chaos/faults/fault_interval.h"
+#include "chaos/faults/fault_spec.h"
 #include "chaos/run/source.h"
 #include "properties/workloads/workload.h"
 

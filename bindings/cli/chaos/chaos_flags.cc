@@ -66,7 +66,6 @@ void DefineChaosFlags(const std::string& action, Flags& parser, ChaosFlags& flag
   parser.Text("run-id", &flags.trial.run_id);
   parser.Text("out", &flags.trial.output);
   parser.Boolean("hold", &flags.trial.hold);
-  parser.Text("hold-status", &flags.trial.hold_status);
   parser.Boolean("new-seed", &flags.new_seed);
   if (action == "clean") parser.Boolean("has-ended", &flags.has_ended);
   if (action == "coverage") parser.Choice("o", {"text", "json"}, &raw.format);
@@ -89,7 +88,6 @@ void DefineChaosFlags(const std::string& action, Flags& parser, ChaosFlags& flag
 }
 
 Status CheckFlagsOfRun(const Flags& parser, const ChaosFlags& flags) {
-  if (parser.Given("hold-status") && !flags.trial.hold) return {Code::kInvalidArgument, "--hold-status needs --hold"};
   if (parser.Given("seed") && flags.trial.seed == 0) {
     (void)parser.CheckExceptions({.name = "with the value 0", .ignores = {"seed"}});
   }

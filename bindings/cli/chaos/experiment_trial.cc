@@ -4,7 +4,6 @@
 #include <array>
 #include <cstdio>
 #include <filesystem>
-#include <fstream>
 
 #include "bindings/cli/chaos/held_input.h"
 #include "bindings/cli/commands.h"
@@ -13,7 +12,6 @@
 #include "chaos/experiments/host/local_runs.h"
 #include "fixtures/user/secrets/private_text.h"
 #include "fixtures/user/secrets/sources.h"
-#include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
@@ -39,13 +37,6 @@ void Print(const reports::Step& step) {
   std::fflush(stdout);
 }
 
-void WriteHoldStatus(const std::string& path, const api::Value& status) {
-  if (path.empty()) return;
-  std::ofstream file(path, std::ios::app);
-  if (!(file << api::ToJson(status) << '\n' << std::flush))
-    Complain("chaos", "warning: cannot write " + path, kEnvironment);
-}
-
 void PrintApiProxy(const std::string& kubeconfig) {
   std::printf("  to expose a program to the API faults, run it with KUBECONFIG=%s\n", kubeconfig.c_str());
 }
@@ -57,7 +48,6 @@ chaos::EngineOptions EngineOptionsOf(const TrialOptions& options) {
                   .run_id = options.run_id,
                   .on_step = Print,
                   .is_released = options.hold ? HasInput : nullptr,
-                  .on_hold_status = std::bind_front(WriteHoldStatus, options.hold_status),
                   .excuse = Excuse},
           .seeds = options.seeds,
           .keeps_every_result = !options.output.empty(),

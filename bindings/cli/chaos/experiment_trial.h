@@ -42,8 +42,6 @@ struct TrialOptions {
   std::string target = {};  // the value of --target
   bool hold = false;        // the faults end with the standard input
   bool is_last = true;      // no verdict on several experiments follows
-  // A file that gets each ExperimentOptions::on_hold_status as a line of JSON.
-  std::string hold_status = {};
 };
 
 struct TrialEnd {

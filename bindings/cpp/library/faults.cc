@@ -2,7 +2,6 @@
 #include <exception>
 
 #include "bindings/cpp/library/cluster_state.h"
-#include "chaos/experiments/runner/forecast/object_forecast.h"
 #include "reports/verdict.h"
 
 namespace kubeproof {
@@ -61,18 +60,15 @@ void ThrowUnlessEffective(const InjectedFault& fault) {
 }  // namespace
 
 void RequireEffect(const InjectedFault& fault, kp::reports::Claim& claim) {
-  const chaos::FaultCourse& course = fault.held->course();
-  const std::string subject = "the fault " + fault.name;
-  if (!course.span()) {
-    claim.Doubt(subject + " did not begin: " + course.begun().message());
-  } else if (!course.over()) {
-    claim.Doubt(subject + " has not ended, so its effect is unknown");
-  } else if (const std::string problem = fault.held->problem(); !problem.empty()) {
-    claim.Doubt(subject + " did not go as planned: " + problem);
-  } else {
-    claim.Needs(fault.held->had_effect(), subject + " had an effect", subject + " had no effect");
-    if (!course.limit().empty()) claim.Limit(subject + " " + course.limit());
+  const chaos::TimedFault& timed = fault.held->fault();
+  const chaos::FaultVerdict verdict = timed.Judge();
+  const std::string subject = "the fault " + fault.name + " ";
+  if (timed.span() && !timed.over()) {
+    claim.Doubt(subject + "has not ended, so its effect is unknown");
+    return;
   }
+  claim.Needs(verdict.objection.empty(), subject + "had an effect", subject + verdict.objection);
+  for (const std::string& limit : verdict.limits) claim.Limit(subject + limit);
 }
 
 void Cluster::Inject(std::string_view fault, const std::function<void()>& body) {
@@ -85,20 +81,19 @@ void Cluster::Inject(std::string_view fault, const std::function<void()>& body) 
   Must(chaos::CheckHeldFault(experiment, cluster));
   const uint64_t step = ++state_->steps;
   const uint64_t seed = kp::Random(state_->options.seed).Fork("fault " + std::to_string(state_->faults.size())).Next();
-  auto held = std::make_unique<chaos::HeldFault>(cluster, *state_->api, Must(chaos::WithHostingNodes(plan, cluster)),
-                                                 experiment.safety, seed);
+  auto held = Must(chaos::HeldFault::Make(cluster, *state_->api, experiment, seed));
   const InjectedFault& injected = state_->faults.emplace_back(InjectedFault{plan.ToString(), step, std::move(held)});
 
   injected.held->Begin();
   cluster.Pump([&] { return injected.held->is_decided(); }, kStepTimeout);
   std::exception_ptr failure;
   try {
-    if (injected.held->course().span()) body();
+    if (injected.held->fault().span()) body();
   } catch (...) {
     failure = std::current_exception();
   }
-  injected.held->End();
-  cluster.Pump([&] { return injected.held->course().over(); }, kStepTimeout);
+  injected.held->fault().Release();
+  cluster.Pump([&] { return injected.held->fault().over(); }, kStepTimeout);
   if (failure) std::rethrow_exception(failure);
   ThrowUnlessEffective(injected);
 }

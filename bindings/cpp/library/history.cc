@@ -74,7 +74,7 @@ Verdict History::Check(const std::string& checker) const {
     RequireEffect(fault, claim);
     if (fault.began > state_->last_completion)
       claim.Doubt("no operation ended after the fault " + fault.name + " began");
-    if (fault.held->course().hit_only_probes())
+    if (fault.held->fault().Effect().hit_only_probes)
       claim.Doubt("the fault " + fault.name + " hit only the kubelet's probes");
   }
   const kp::reports::Verdict decided = kp::reports::Decide(claim);

@@ -17,7 +17,7 @@ from .cluster import Cluster
 from .faults import FaultInterval, Faults
 from .held import Awaited, Pending, text_of
 from .history import History, run, write_history
-from .injections import Injection, Proxy, fault_rows
+from .injections import Injection, Proxy, fault_rows, judge_fault
 from .installs import Gateway, helm_environment, kustomize_commands, objects_of
 from .program import find_program
 from .session import current
@@ -26,7 +26,7 @@ __all__ = [
     "Awaited", "Cluster", "FaultInterval", "Faults", "History", "Kube", "Pending", "Store", "Stream", "Watch",
     "catalogue_note", "checkers", "fault_named", "find_program", "models", "mutant", "parse_yaml", "run", "set_mutant",
     "workloads", "write_history", "write_run", "take_directory", "leave_directory",
-    "Injection", "Proxy", "fault_rows", "library_experiment",
+    "Injection", "Proxy", "fault_rows", "judge_fault", "library_experiment",
     "validate_experiment", "decide", "write_results", "Gateway", "helm_environment", "kustomize_commands",
     "objects_of", "parse_pod_patch", "patched_pod", "policy_in",
 ]
@@ -174,7 +174,7 @@ def workloads() -> list[tuple[str, str]]:
     return current.get().ask("workloads")
 
 
-def fault_named(fault: str) -> tuple[str, bool]:
-    """The name in "kill:leader", and whether the fault lasts until it is ended."""
-    name, lasts = current.get().ask("fault_named", fault)
-    return name, lasts
+def fault_named(fault: str) -> tuple[str, float, float]:
+    """Returns the name in "kill:leader", its interval, and its duration, which is 0 if it is over at once."""
+    name, every, lasting = current.get().ask("fault_named", fault)
+    return name, every, lasting

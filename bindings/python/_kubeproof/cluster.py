@@ -182,12 +182,16 @@ class Cluster(Held):
         return self._ask("cluster.start_agents")
 
     def describe_injection(self, experiment: dict[str, Any]) -> dict[str, Any]:
-        """See core/injections.cc, also for the next one."""
+        """See core/injections.cc, also for the next two."""
         return self._ask("cluster.describe_injection", experiment)
 
     def check_injection(self, experiment: dict[str, Any]) -> None:
         """Raises if this cluster cannot inject the experiment's fault."""
         self._ask("cluster.check_injection", experiment)
+
+    def plan_injection(self, experiment: dict[str, Any]) -> None:
+        """Also raises if the fault would exceed the limits of a user's cluster."""
+        self._ask("cluster.plan_injection", experiment)
 
     def experiment_needs(self, experiment: dict[str, Any]) -> tuple[bool, list[str]]:
         """Returns whether it needs agents, and the targets of its API faults."""

@@ -13,9 +13,9 @@ from .session import current
 class FaultInterval(Held):
     """When a fault that comes again and again begins and ends."""
 
-    def __init__(self, fault: str, seed: int):
+    def __init__(self, every: float, lasting: float, seed: int):
         super().__init__(current.get())
-        self._ask("interval", fault, seed_of(seed))
+        self._ask("interval", seconds_of(every), seconds_of(lasting), seed_of(seed))
 
     def next(self) -> float:
         """The seconds until it begins or ends."""

@@ -17,19 +17,29 @@ def fault_rows() -> list[dict[str, Any]]:
     return current.get().ask("fault_rows")
 
 
-class Injection(ClusterClient):
-    """The single fault of an experiment."""
+def judge_fault(outcome: dict[str, Any], witnesses: dict[str, bool]) -> tuple[str, list[str]]:
+    """Returns the reason why a fault is no evidence, or "", and the limits of its evidence. All are predicates."""
+    return current.get().ask("judge_fault", outcome, witnesses)
 
-    def __init__(self, cluster: Cluster, experiment: dict[str, Any], seed: int):
-        super().__init__("injection", cluster, experiment, seed_of(seed))
+
+class Injection(ClusterClient):
+    """The single fault of an experiment. With a `kubeconfig`, it has a journal and a guard until `close`."""
+
+    def __init__(self, cluster: Cluster, experiment: dict[str, Any], seed: int, kubeconfig: str = "",
+                 context: str = ""):
+        super().__init__("injection", cluster, experiment, seed_of(seed), kubeconfig, context)
 
     def begin(self) -> Pending:
-        """Results in (what it hit, ""), or (None, why it did not begin)."""
+        """Results in (what it hit, its pods or nodes, ""), or in ("", [], why it did not begin)."""
         return self._start(Pending(self._session), "injection.begin")
 
     def end(self) -> Pending:
-        """Results in (whether it had an effect, the measured effect, its problem, whether only probes felt it)."""
+        """Results in the outcome that `judge_fault` takes."""
         return self._start(Pending(self._session), "injection.end")
+
+    def close(self) -> None:
+        """Undoes what is left of the fault, and removes its journal."""
+        self._ask("injection.close")
 
 
 class Proxy(ClusterClient):

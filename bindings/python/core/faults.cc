@@ -34,14 +34,15 @@ const fixtures::FaultInfo& Named(const std::string& name) {
   return *info;
 }
 
-// Its name, and whether it lasts until it is ended.
+// [name, seconds from one beginning to the next, seconds that it lasts or 0]
 api::Value FaultNamed(Session&, const std::string& fault) {
-  const fixtures::FaultInfo& info = InfoOf(ParseOne(fault).kind, fixtures::Scope::kProcess);
-  return api::Arr({info.name, info.Has(fixtures::kLasts)});
+  const chaos::FaultSpec spec = ParseOne(fault);
+  return api::Arr({spec.name(), Seconds(spec.every), Seconds(spec.duration())});
 }
 
-api::Value MakeInterval(Session& session, int64_t number, const std::string& fault, uint64_t seed) {
-  session.Keep(number, std::make_shared<Interval>(chaos::FaultInterval(ParseOne(fault), Random(seed))));
+api::Value MakeInterval(Session& session, int64_t number, double every, double lasts, uint64_t seed) {
+  const chaos::FaultInterval interval(FromSeconds(every), FromSeconds(lasts), Random(seed));
+  session.Keep(number, std::make_shared<Interval>(interval));
   return nullptr;
 }
 

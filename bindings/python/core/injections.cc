@@ -1,8 +1,10 @@
 // Any fault that an experiment can have, held for as long as a test wants it.
 #include "bindings/python/core/held_cluster.h"
 #include "bindings/python/core/method.h"
+#include "chaos/experiments/host/local_runs.h"
+#include "chaos/experiments/host/undo_guard.h"
+#include "chaos/experiments/runner/forecast/experiment_plan.h"
 #include "chaos/experiments/runner/forecast/harm_forecast.h"
-#include "chaos/experiments/runner/forecast/object_forecast.h"
 #include "chaos/experiments/runner/held_fault.h"
 #include "chaos/experiments/runner/plan/fault_support.h"
 #include "fixtures/injection/volumes/write_follower.h"
@@ -17,33 +19,75 @@ chaos::Experiment RoutedExperiment(const api::Value& source, const Held& held) {
   return Must(chaos::ParseHeldFault(source, held.cluster().backend()));
 }
 
+// Python completes these values with its witnesses, and makes the same ones for the faults that it injects itself.
+api::Value OutcomeOfFault(const chaos::TimedFault& fault) {
+  const chaos::FaultEffect effect = fault.Effect();
+  return api::Obj({{"deviation", fault.Deviation()},
+                   {"felt", effect.felt ? api::Value(*effect.felt) : api::Value()},
+                   {"description", effect.description},
+                   {"why_not_felt", effect.why_not_felt},
+                   {"left_out", effect.limit},
+                   {"is_of_network", effect.is_of_network},
+                   {"hit_only_probes", effect.hit_only_probes},
+                   {"needs_power_cut", effect.needs_power_cut},
+                   {"failure", effect.failure ? effect.failure->message : ""}});
+}
+
+// Returns [objection, limits]. `witnesses` has the fields of chaos::FaultWitnesses.
+api::Value JudgeOutcome(Session&, const api::Value& outcome, const api::Value& witnesses) {
+  const chaos::FaultVerdict verdict =
+      chaos::JudgeFault({.felt = outcome["felt"].is_null() ? std::nullopt : std::optional(outcome["felt"].AsBool()),
+                         .why_not_felt = outcome["why_not_felt"].str(),
+                         .limit = outcome["left_out"].str(),
+                         .is_of_network = outcome["is_of_network"].AsBool(),
+                         .hit_only_probes = outcome["hit_only_probes"].AsBool(),
+                         .needs_power_cut = outcome["needs_power_cut"].AsBool()},
+                        outcome["deviation"].str(),
+                        {.may_look_like_probes = witnesses["may_look_like_probes"].AsBool(),
+                         .ignores_readiness = witnesses["ignores_readiness"].AsBool(),
+                         .forwards_ports = witnesses["forwards_ports"].AsBool(),
+                         .lacks_power_cut = witnesses["lacks_power_cut"].AsBool()});
+  return api::Arr({verdict.objection, api::Value::Array({verdict.limits.begin(), verdict.limits.end()})});
+}
+
 class Injection : public Object {
  public:
-  Injection(const HeldCluster& held, const chaos::Experiment& experiment, uint64_t seed)
-      : held_(held),
-        fault_(held->cluster(), held->api(), Must(chaos::WithHostingNodes(experiment.faults.front(), held->cluster())),
-               experiment.safety, seed),
-        poll_(held->cluster().env()) {}
+  // On a user's cluster, the fault has a journal in the cluster until Close. A guard process undoes the fault if this
+  // process dies, or if Python drops this object without closing it.
+  Injection(const HeldCluster& cluster, const chaos::Experiment& experiment, uint64_t seed, const cli::Ground& user)
+      : cluster_(cluster), poll_(cluster->cluster().env()) {
+    const std::string run_id = user.foreign() ? cluster->cluster().env().random().NameSuffix(8) : "";
+    held_ = Must(chaos::HeldFault::Make(cluster->cluster(), cluster->api(), experiment, seed, run_id));
+    if (run_id.empty()) return;
+    guard_.emplace(user, run_id, chaos::JournalNamespaceOf(experiment));
+    Must(held_->OpenJournal(cli::UserAndMachine()));
+  }
+  ~Injection() override {
+    if (guard_) guard_->UndoNow();
+  }
 
-  // Resolves with [FaultCourse::ToValue, ""], or with [null, why it did not begin].
+  void Close() {
+    Must(held_->CloseJournal());
+    guard_.reset();
+  }
+
+  // Resolves with [what it hit, the names of its pods or nodes, ""], or with ["", [], why it did not begin].
   void Begin(const std::shared_ptr<Pending>& pending) {
-    fault_.Begin();
+    held_->Begin();
     ResolveWhen(
-        pending, [this] { return fault_.is_decided(); },
-        [&course = fault_.course()] {
-          return course.span() ? api::Arr({course.ToValue(), ""}) : api::Arr({nullptr, course.begun().message()});
+        pending, [this] { return held_->is_decided(); },
+        [&fault = held_->fault()] {
+          const std::vector<std::string> victims = fault.Progress().victims;
+          return fault.span() ? api::Arr({fault.span()->what, api::Value::Array({victims.begin(), victims.end()}), ""})
+                              : api::Arr({"", api::Value::EmptyArray(), fault.Deviation()});
         });
   }
 
-  // Resolves with [whether it had an effect, the measured effect, what did not go as planned, whether it
-  // hit only the kubelet's probes].
+  // Resolves with OutcomeOfFault.
   void End(const std::shared_ptr<Pending>& pending) {
-    fault_.End();
+    held_->fault().Release();
     ResolveWhen(
-        pending, [this] { return fault_.course().over(); },
-        [this, &course = fault_.course()] {
-          return api::Arr({fault_.had_effect(), course.effect(), fault_.problem(), course.hit_only_probes()});
-        });
+        pending, [this] { return held_->fault().over(); }, [this] { return OutcomeOfFault(held_->fault()); });
   }
 
  private:
@@ -53,23 +97,25 @@ class Injection : public Object {
     poll_.Start(kPollInterval, [=, this] { ResolveWhen(pending, done, result); });
   }
 
-  HeldCluster held_;
-  chaos::HeldFault fault_;
+  HeldCluster cluster_;
+  std::optional<chaos::UndoGuard> guard_;
+  std::unique_ptr<chaos::HeldFault> held_;
   runtime::Timer poll_;
 };
 
-// {"name", "lasts", "of_api", "of_processes", "of_network", "needs_agents"}
+// {"name", "lasts", "of_api", "of_processes", "needs_agents"}
 api::Value DescribeInjection(Session&, const HeldCluster& held, const api::Value& source) {
   const chaos::Experiment experiment = RoutedExperiment(source, *held);
   const chaos::PlannedBreak& plan = experiment.faults.front();
   const fixtures::Backend backend = held->cluster().backend();
   const bool of_processes = plan.process || (plan.node && chaos::WithoutAgents(*plan.node, backend));
-  return api::Obj({{"name", plan.fault()},
-                   {"lasts", plan.has_duration()},
+  // Agents may implement it by another fault, and give a duration to every one.
+  const chaos::PlannedBreak written = Must(chaos::Experiment::FromValue(source)).faults.front();
+  return api::Obj({{"name", written.fault()},
+                   {"lasts", written.has_duration()},
                    {"of_api", plan.api.has_value()},
                    {"of_processes", of_processes},
-                   {"of_network", plan.node && chaos::HitsNetwork(plan.node->fault.kind)},
-                   {"needs_agents", backend != fixtures::Backend::kSim && experiment.NeedsAgents(backend)}});
+                   {"needs_agents", backend == fixtures::Backend::kProcess && experiment.NeedsAgents(backend)}});
 }
 
 api::Value CheckInjection(Session&, const HeldCluster& held, const api::Value& source) {
@@ -77,11 +123,27 @@ api::Value CheckInjection(Session&, const HeldCluster& held, const api::Value& s
   return nullptr;
 }
 
+// Also checks the limits of a user's cluster. The consent to a loss of data is checked when the targets are known.
+api::Value PlanInjection(Session&, const HeldCluster& held, const api::Value& source) {
+  chaos::Experiment experiment = RoutedExperiment(source, *held);
+  experiment.allows_data_loss = true;
+  Must(chaos::CheckHeldFault(experiment, held->cluster()));
+  Must(chaos::PlanExperiment(experiment, held->cluster()));
+  return nullptr;
+}
+
+// `kubeconfig` is empty, unless the fault is one of a user's cluster.
 api::Value MakeInjection(Session& session, int64_t number, const HeldCluster& held, const api::Value& source,
-                         uint64_t seed) {
+                         uint64_t seed, const std::string& kubeconfig, const std::string& context) {
   const chaos::Experiment experiment = RoutedExperiment(source, *held);
   Must(chaos::CheckDataLoss(experiment, held->cluster()));  // a fault of the API passes no other check
-  session.Keep(number, std::make_shared<Injection>(held, experiment, seed));
+  const cli::Ground user{.kubeconfig = kubeconfig, .context = context};
+  session.Keep(number, std::make_shared<Injection>(held, experiment, seed, user));
+  return nullptr;
+}
+
+api::Value CloseInjection(Session&, const std::shared_ptr<Injection>& injection) {
+  injection->Close();
   return nullptr;
 }
 
@@ -126,7 +188,10 @@ void AddInjections(Methods& methods) {
   methods["fault_rows"] = MethodOf(FaultRows);
   methods["cluster.describe_injection"] = MethodOf(DescribeInjection);
   methods["cluster.check_injection"] = MethodOf(CheckInjection);
+  methods["cluster.plan_injection"] = MethodOf(PlanInjection);
+  methods["judge_fault"] = MethodOf(JudgeOutcome);
   methods["injection"] = MethodOf(MakeInjection);
+  methods["injection.close"] = MethodOf(CloseInjection);
   methods["injection.begin"] = MethodOf(StepInjection<&Injection::Begin>);
   methods["injection.end"] = MethodOf(StepInjection<&Injection::End>);
 }

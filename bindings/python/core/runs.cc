@@ -5,7 +5,6 @@
 #include "bindings/python/core/history.h"
 #include "bindings/python/core/method.h"
 #include "chaos/run/run.h"
-#include "fixtures/injection/faults/fault_table.h"
 #include "properties/workloads/key_space.h"
 
 namespace kp::python {
@@ -37,11 +36,8 @@ api::Value Run(Session& session, int64_t number, const HeldCluster& held, const 
   session.Keep(number, std::make_shared<History>(std::move(done.events)));
   const std::vector<std::string>& checkers = options.workload.checkers;
   std::vector<api::Value> effects;
-  for (const chaos::FaultSpec& fault : options.faults) {
-    const chaos::Tally tally = done.faults[fault.name()];
-    const bool stops = InfoOf(fault.kind, fixtures::Scope::kProcess).Has(fixtures::kEnds);
-    effects.push_back(api::Arr({fault.name(), stops ? tally.begun : tally.bit}));
-  }
+  for (const chaos::FaultSpec& fault : options.faults)
+    effects.push_back(api::Arr({fault.name(), done.faults[fault.name()].bit}));
   return api::Arr({count, api::Value::Array({checkers.begin(), checkers.end()}), done.recovered,
                    api::Value::Array(std::move(effects))});
 }

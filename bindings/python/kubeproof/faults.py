@@ -16,8 +16,6 @@ from .injector import Injector
 from .pending import defer
 from .targets import Target, _is_component
 
-# These stop a process, which is an effect whatever else is counted.
-_STOPPING = ("kill", "crash", "power-cut", "vanish")
 # The seconds after which a fault of `kill`, `pause` or `isolate` ends by itself. Simulated time is cheap.
 _LIMIT, _SIMULATED_LIMIT = 600, 365 * 86400
 
@@ -235,7 +233,6 @@ class Faults(Injector):
             problems = self._stop_all()
         finally:
             self._faults.heal_all()
-        self._retired.clear()
         self._tell("heal_all")
         return problems
 
@@ -282,16 +279,16 @@ class Faults(Injector):
         Backends: sim, process
         """
         self._refuse_after_run()
-        name, lasts = _kubeproof.fault_named(fault)
+        name, _, lasts = _kubeproof.fault_named(fault)
         with self._naming_backends(name):
             met, why = self._cluster._answer(self._faults.begin(fault), fault)
         if met and lasts:
             self._begun[name] = self._announce()
-        if not met or not lasts or name in _STOPPING:
+        else:
             self._count(name, "" if met else why)
         self._report(f"start-{name} {met}" if met and lasts else f"{name} {met or why}")
         if not met and Tally.current() is None:
-            raise NoEffect(f"{name} did not begin: {why}")
+            raise NoEffect(f"{name} was not injected: {why}")
 
     def end(self, name: str) -> None:
         """Ends the fault that `begin` injected under this name.
@@ -303,7 +300,7 @@ class Faults(Injector):
         """
         had_effect = self._end_named(name)
         self._tell(f"stop-{name}")
-        if not had_effect and name not in _STOPPING and Tally.current() is None:
+        if not had_effect and Tally.current() is None:
             raise NoEffect(f"{name} had no effect")
 
     def _end_named(self, name: str) -> bool:
@@ -328,7 +325,6 @@ class Faults(Injector):
         finally:
             self._recorder = None
             self._faults.heal_all()
-        self._retired.clear()
         self._tell("heal_all")
 
     def _is_process(self, target: Any) -> bool:

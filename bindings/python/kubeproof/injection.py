@@ -1,92 +1,85 @@
-"""One fault from its beginning to its end, and the mechanisms that hold it."""
+"""One fault from its beginning to its end."""
 
 from __future__ import annotations
 
 import json
-import os
-import subprocess
-import tempfile
+from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import Any, Callable, Mapping, Optional, Sequence
+from typing import Any
 
 import _kubeproof
 
 from .core import Core
 from .errors import Error, NoEffect
 
-_NO_VERDICT = 4  # an exit code of `kubeproof chaos run`
 _UNDO_TIMEOUT = 660.0  # restart-workload lasts for up to ten minutes
+
+# The keys are those of `OutcomeOfFault` in core/injections.cc. Those that are missing are empty.
+Outcome = dict[str, Any]
 
 
 class Injection:
-    """A fault that `Faults` begins and ends."""
+    """A fault that `Faults` begins, ends, and has the core judge.
+
+    Every fault of the core's table is a `CoreInjection`. The other subclasses are for the targets that exist only in
+    Python: the programs of a test, and the servers of `stateful`.
+    """
 
     name = ""
     lasts = True
     of_processes = False  # of a simulated or local cluster
-    of_network = False  # of pods or nodes
-    # After its end: whether it hit only the kubelet's probes, and whether a pod became unready or restarted because
-    # of that. Only the test knows whether this is an effect, so `end` does not raise.
-    hit_only_probes = False
-    pods_reacted = False
     needs_effect = True  # not if it is part of a fault whose other part shows the effect
     is_aid = False  # it only makes another fault more likely to matter
     may_tear = False  # a power cut that loses only a part of the unsynced data
     is_awaited = False  # it lasts until its target is back, which has not happened yet
-    hurry: Optional[Callable[[], None]] = None  # shortens that wait
-    effect = ""  # after its end: what an agent has reported
-    peers: Sequence[str] = ()  # their names, if the test gave them
-
-    def _targets_in(self, course: Mapping[str, Any]) -> str:
-        """Names the peers as the test did, where the core has only their addresses."""
-        if not self.peers or not course["victims"]:
-            return str(course["what"]).removeprefix(self.name).strip()
-        words = " cut off from " if self.name == "partition" else " with "
-        return ", ".join(course["victims"]) + words + ", ".join(self.peers)
+    hurry: Callable[[], None] | None = None  # shortens that wait
 
     def begin(self) -> str:
         """Returns the targets that were hit, or raises `NoEffect`."""
         raise NotImplementedError
 
-    def end(self) -> None:
-        """Undoes the fault. Raises `NoEffect` if it had none, or did not go as planned."""
+    def end(self) -> Outcome:
+        """Undoes the fault, and returns what it has done."""
         raise NotImplementedError
 
 
 class CoreInjection(Injection):
-    """A fault of a simulated or local cluster, or of an API proxy. The core holds it."""
+    """A fault that the core holds. `experiment` has it as its only one, and `described` is the core's view of it."""
 
     def __init__(self, cluster: Core, experiment: dict[str, Any], described: dict[str, Any], seed: int):
-        self.name, self.lasts = described["name"], described["lasts"]
-        self.of_processes, self.of_network = described["of_processes"], described["of_network"]
-        self._cluster = cluster
-        entry = experiment["spec"]["faults"][0]
+        self.name, self.lasts, self.of_processes = described["name"], described["lasts"], described["of_processes"]
+        self._cluster, self._experiment, self._seed = cluster, experiment, seed
+        self._entry = experiment["spec"]["faults"][0]
+        self._injection: _kubeproof.Injection | None = None
 
-        def create() -> Any:
-            return _kubeproof.Injection(cluster._held, experiment, seed)
+    def _create(self) -> _kubeproof.Injection:
+        def create() -> _kubeproof.Injection:
+            return _kubeproof.Injection(self._cluster._held, self._experiment, self._seed)
 
-        looks_up_objects = "object" in entry or "hosting" in entry.get("objects", {})
-        self._injection = cluster._outside_of_turns(create) if looks_up_objects else create()
-        self._ended: Optional[Any] = None
+        looks_up_objects = "object" in self._entry or "hosting" in self._entry.get("objects", {})
+        return self._cluster._outside_of_turns(create) if looks_up_objects else create()
 
     def begin(self) -> str:
-        """Returns when the fault is in force."""
-        course, why = self._cluster._answer(self._injection.begin(), self.name)
-        if course is None:
-            raise NoEffect(f"{self.name} did not begin: {why}")
-        return self._targets_in(course)
+        """Returns when the fault is in force. Its peers are named as the test did, and not by their addresses."""
+        self._injection = self._create()
+        what, victims, refusal = self._cluster._answer(self._injection.begin(), self.name)
+        if refusal:
+            raise NoEffect(f"{self.name} {refusal}")
+        peers = self._entry.get("peers")
+        names = peers.get("names") if isinstance(peers, dict) and peers.get("count") == "all" else None
+        if not names or not victims:
+            return str(what).removeprefix(self.name).strip()
+        return ", ".join(victims) + (" cut off from " if self.name == "partition" else " with ") + ", ".join(names)
 
-    def end(self) -> None:
+    def end(self) -> Outcome:
         """Returns when the fault has been undone. After an interruption, it can be called again."""
-        self._ended = self._ended or self._injection.end()
-        if not self._cluster._wait(self._ended, _UNDO_TIMEOUT):
+        if self._injection is None:
+            return {"felt": False, "deviation": "was not injected: it was interrupted"}
+        ended = self._injection.end()
+        if not self._cluster._wait(ended, _UNDO_TIMEOUT):
             raise Error(f"{self.name} could not be undone")
-        had_effect, self.effect, problem, self.hit_only_probes = self._ended.take()
-        self.pods_reacted = had_effect
-        if problem:
-            raise NoEffect(f"{self.name} did not go as planned: {problem}")
-        if self.needs_effect and not had_effect and not self.hit_only_probes:
-            raise NoEffect(f"{self.name} had no effect")
+        outcome: Outcome = ended.take()
+        return outcome
 
 
 def chaos_command(verb: str, experiment: dict[str, Any], directory: str, flags: Sequence[str]) -> list[str]:
@@ -95,63 +88,3 @@ def chaos_command(verb: str, experiment: dict[str, Any], directory: str, flags: 
     path.write_text(json.dumps(experiment), encoding="utf-8")
     reports = ["--allow-disruptive", f"--out={directory}/report"] if verb == "run" else []
     return [_kubeproof.find_program(), "chaos", verb, str(path), *reports, *flags]
-
-
-class RunnerInjection(Injection):
-    """A fault of a user's cluster. `kubeproof chaos run --hold` keeps a journal of it, so that `chaos stop` can end it,
-    and undoes it if the test is killed."""
-
-    def __init__(self, experiment: dict[str, Any], described: dict[str, Any], flags: Sequence[str], checked: bool):
-        self.name, self.lasts = described["name"], described["lasts"]
-        self.of_network = described["of_network"]
-        self._experiment, self._flags = experiment, flags
-        self._checked = checked  # the plan was accepted earlier, so a refusal concerns this moment only
-        self._runner: Optional[subprocess.Popen[str]] = None
-        self._status: dict[str, Any] = {}  # the runner's latest line
-        self._was_held = False
-
-    def begin(self) -> str:
-        """Returns when the runner holds the fault."""
-        self._scratch = tempfile.TemporaryDirectory(prefix="kubeproof-")
-        self._log = Path(self._scratch.name, "log")
-        reading, writing = os.pipe()
-        self._statuses = open(reading, encoding="utf-8", errors="replace")
-        with open(writing, "wb"), self._log.open("wb") as log:
-            flags = ["--hold", f"--hold-status=/dev/fd/{writing}", *self._flags]
-            self._runner = subprocess.Popen(chaos_command("run", self._experiment, self._scratch.name, flags),
-                                            text=True, stdin=subprocess.PIPE, stdout=log, stderr=log,
-                                            pass_fds=[writing])
-        self._status = json.loads(self._statuses.readline() or "{}")
-        if self._status.get("state") == "held":
-            self._was_held = True
-            return self._targets_in(self._status["faults"][0])
-        self.end()
-        raise NoEffect(f"{self.name} did not begin")
-
-    def end(self) -> None:
-        """Returns when the runner has undone the fault and exited."""
-        runner, self._runner = self._runner, None
-        if runner is None:
-            return
-        with self._scratch, self._statuses:
-            runner.communicate("\n")
-            for line in self._statuses:
-                self._status = json.loads(line)
-            explanation = self._explanation()
-        lacks_only_reaction = False
-        for course in self._status["faults"] if self._status.get("state") == "ended" else ():
-            self.effect, self.hit_only_probes = course["effect"], course["hit_only_probes"]
-            lacks_only_reaction = runner.returncode == _NO_VERDICT and self.hit_only_probes and not course["problem"]
-        self.pods_reacted = runner.returncode == 0
-        if runner.returncode != 0 and not lacks_only_reaction:
-            refused_for_now = self._checked and not self._was_held
-            raise (NoEffect if runner.returncode == _NO_VERDICT or refused_for_now else Error)(explanation)
-
-    def _explanation(self) -> str:
-        """Returns the runner's output without its temporary report, and then the reasons of its verdict."""
-        report = self._log.with_name("report")
-        lines = [line for line in self._log.read_text("utf-8", "replace").splitlines() if str(report) not in line]
-        results = report / "results.json"
-        if results.exists() and (record := json.loads(results.read_bytes()))["results"]:
-            lines.append("; ".join(record["verdict"]["reasons"]))
-        return "\n".join(lines).strip()

@@ -6,7 +6,7 @@ import difflib
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import replace
 from random import Random
-from typing import Any, Callable, Iterator, Mapping, Optional
+from typing import Any, Callable, Iterator, Mapping, Optional, Sequence
 
 import _kubeproof
 
@@ -14,8 +14,8 @@ from .blocks import must_be_entered
 from .deployment import Deploying
 from .errors import Error, NoEffect, Unsupported, UnsupportedFault
 from .evidence import Tally
-from .fault_effects import Surroundings, require_effect
 from .fault_fields import experiment_source, fault_entry, fault_rows, volume_of
+from .fault_witnesses import Witnesses
 from .injection import CoreInjection, Injection
 from .program import Program
 from .program_faults import PROGRAM_FAULTS
@@ -37,11 +37,9 @@ class Injector:
         self.allow_data_loss = False  # on your own cluster, the consent to faults that may destroy data
         self._recorder: Optional[Callable[[str, bool], None]] = None  # of a run
         self._random = Random(cluster._seed)
-        self._open: dict[Injection, tuple[str, Optional[Tally]]] = {}
-        self._surroundings: dict[Injection, Surroundings] = {}
+        self._open: dict[Injection, Witnesses] = {}
         # The faults whose targets were not back at the end of a run, each with the words and the effect of its end.
         self._late_stops: list[tuple[Injection, str, bool]] = []
-        self._retired: list[Injection] = []  # dropping one of these would end all faults of processes
 
     @staticmethod
     def kinds() -> dict[str, list[str]]:
@@ -165,8 +163,6 @@ class Injector:
             self._check_experiment(experiment, described)
         injection = self._injection(experiment, described, checked)
         injection.may_tear = tears(fault, fields)
-        peers = experiment["spec"]["faults"][0].get("peers")
-        injection.peers = peers.get("names", ()) if isinstance(peers, dict) and peers.get("count") == "all" else ()
         return injection
 
     def _killed_by_supervisors(self, fault: str, target: Any, fields: Mapping[str, Any]) -> Optional[Selection]:
@@ -198,7 +194,7 @@ class Injector:
                 "allowDataLoss": self.allow_data_loss,
                 "steadyState": [{"name": "the cluster answers", **probe, "mayFailFor": entry["for"]}]}
         if fault == "delete-object" and "object" in entry:
-            if cluster.backend == "remote":  # its runner would create the object first, and delete it at the end
+            if cluster.backend == "remote":  # its journal would have the object deleted at the end
                 raise UnsupportedFault("on your own cluster, delete-object only deletes the objects of an experiment; "
                                        "use kp.Experiment, or cluster.delete inside cluster.faults.record")
             spec["objects"] = [self._recreatable(entry["object"])]
@@ -275,47 +271,48 @@ class Injector:
 
     def _start(self, injection: Injection) -> None:
         self._refuse_after_run()
-        tally = self._announce()
-        self._open[injection] = "", tally  # from now on, `_stop_all` undoes it
-        self._surroundings[injection] = Surroundings(self._cluster, tally)
-        if injection.of_processes:
-            self._retired.append(injection)
+        witnesses = Witnesses(self._cluster, self._announce())
+        self._open[injection] = witnesses  # from now on, `_stop_all` undoes it
         try:
-            hit = injection.begin()
+            witnesses.hit = injection.begin()
         except Exception as error:
-            del self._open[injection], self._surroundings[injection]
+            del self._open[injection]
             self._count(injection.name, _last_line(error))
             # The system must not be blamed for a volume that an unfinished fault has left.
             if isinstance(error, NoEffect) and _kubeproof.storage_facts(str(error))[0]:
                 raise Error(str(error)) from None
             raise
-        self._open[injection] = hit, tally
-        self._surroundings[injection].hit = hit
-        self._report(f"{'start-' * injection.lasts}{injection.name} {hit}")
+        self._report(f"{'start-' * injection.lasts}{injection.name} {witnesses.hit}")
 
     def _stop(self, injection: Injection) -> None:
-        if injection not in self._open:  # heal_all has ended it
+        """Ends a fault, and raises `NoEffect` if the core finds that it is no evidence."""
+        witnesses = self._open.get(injection)
+        if witnesses is None:  # heal_all has ended it
             return
-        surroundings = self._surroundings[injection]
         try:
-            injection.end()
-            require_effect(injection, surroundings)
+            outcome = injection.end()
+            if outcome.get("failure"):
+                raise Error(f"{injection.name}: {outcome['failure']}")
+            objection, limits = _kubeproof.judge_fault(outcome, witnesses.facts())
         except Exception as error:
             self._close(injection, _last_line(error))
-            if not (injection.is_aid and isinstance(error, NoEffect)):  # the fault that it aids may delete its pod
-                raise
-        else:
-            self._close(injection, "")
+            raise
+        objection = objection if injection.needs_effect else outcome.get("deviation", "")
+        problem = objection and f"{injection.name} {objection}"
+        self._close(injection, problem, outcome.get("description", ""), limits)
+        if problem and not injection.is_aid:  # the fault that it aids may delete its pod
+            raise NoEffect(problem)
 
-    def _close(self, injection: Injection, problem: str) -> None:
-        hit, tally = self._open.pop(injection, ("", None))
-        self._surroundings.pop(injection, None)
+    def _close(self, injection: Injection, problem: str, effect: str = "", limits: Sequence[str] = ()) -> None:
+        witnesses = self._open.pop(injection, None)
+        hit, tally = (witnesses.hit, witnesses.tally) if witnesses else ("", None)
         if tally is not None and not injection.is_aid:
             tally.note(injection.name, problem)
-            if injection.name in STORAGE_FAULTS and injection.effect:
-                tally.losses.append(f"{injection.name} {hit}: {injection.effect}")
+            tally.limits += [f"{injection.name} {limit}" for limit in limits]
+            if injection.name in STORAGE_FAULTS and effect:
+                tally.losses.append(f"{injection.name} {hit}: {effect}")
             if injection.name in STORAGE_FAULTS:
-                _, has_torn_file, survivor = _kubeproof.storage_facts(f"{hit} {injection.effect}")
+                _, has_torn_file, survivor = _kubeproof.storage_facts(f"{hit} {effect}")
                 if injection.may_tear:
                     tally.tears.append(has_torn_file)
                 if survivor:
@@ -340,8 +337,8 @@ class Injector:
                 problems.append(problem)
 
         with ExitStack() as stops:
-            for injection, (_, tally) in list(self._open.items()):
-                if tally is not None or not of_nemeses:
+            for injection, witnesses in list(self._open.items()):
+                if witnesses.tally is not None or not of_nemeses:
                     stops.callback(stop, injection)
         return problems
 

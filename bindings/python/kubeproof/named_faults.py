@@ -26,14 +26,14 @@ def flattened(nemeses: Iterable[Union[str, AnyNemesis, Sequence[AnyNemesis]]]) -
 
 def named_nemesis(fault: str) -> AnyNemesis:
     """Returns the nemesis of a single fault, such as "kill:leader:every=5s"."""
-    name, lasts = _kubeproof.fault_named(fault)
+    name, every, lasting = _kubeproof.fault_named(fault)
 
     def nemesis(cluster: Injecting, random: Random) -> None:
-        interval = _kubeproof.FaultInterval(fault, random.getrandbits(63))
+        interval = _kubeproof.FaultInterval(every, lasting, random.getrandbits(63))
         while True:
             cluster.sleep(interval.next())
             cluster.faults.begin(fault)
-            if lasts:
+            if lasting:
                 cluster.sleep(interval.next())
                 cluster.faults.end(name)
 

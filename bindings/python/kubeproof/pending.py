@@ -38,12 +38,20 @@ class Scope:
         """Ends it without its checks."""
         _open.remove(self)
 
+    def run_checks_of(self, kind: type) -> list[Exception]:
+        """Runs and removes the checks whose keys have this type. Returns their errors."""
+        return _errors_of([self.checks.pop(key) for key in list(self.checks) if isinstance(key, kind)])
+
+    def close(self) -> list[Exception]:
+        """Ends it, and returns the errors of its checks."""
+        self.discard()
+        return _errors_of(list(self.checks.values()))
+
     def finish(self) -> None:
         """Ends it, and raises the most serious error of its checks."""
         __tracebackhide__ = True
-        self.discard()
-        if error := _worst_error(list(self.checks.values())):
-            raise error
+        if errors := self.close():
+            raise most_serious(errors)
 
 
 _open: list[Scope] = []
@@ -81,11 +89,15 @@ def take_checks(cluster: object) -> Callable[[], Exception | None]:
     """Removes the checks of a cluster. The result runs them, and returns their most serious error."""
     taken = [scope.checks.pop(key) for scope in list(_open) for key, check in list(scope.checks.items())
              if check.cluster is cluster]
-    return lambda: _worst_error(taken)
+    return lambda: most_serious(errors) if (errors := _errors_of(taken)) else None
 
 
-def _worst_error(checks: list[_Check]) -> Exception | None:
+def most_serious(errors: list[Exception]) -> Exception:
     """A failure counts more than a missing verdict."""
+    return min(errors, key=lambda error: isinstance(error, (NoVerdict, NoEffect)))
+
+
+def _errors_of(checks: list[_Check]) -> list[Exception]:
     __tracebackhide__ = True
     errors = []
     scope = Scope()  # of the calls that the checks make themselves
@@ -98,4 +110,4 @@ def _worst_error(checks: list[_Check]) -> Exception | None:
                     errors.append(error)
     finally:
         scope.discard()
-    return min(errors, key=lambda error: isinstance(error, (NoVerdict, NoEffect)), default=None)
+    return errors

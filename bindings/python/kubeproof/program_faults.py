@@ -7,7 +7,7 @@ import threading
 from typing import Callable, Optional
 
 from .errors import NoEffect
-from .injection import Injection
+from .injection import Injection, Outcome
 from .program import Program
 
 
@@ -17,7 +17,7 @@ class _ProgramFault(Injection):
 
     def begin(self) -> str:
         if not self._program.running:
-            raise NoEffect(f"{self.name} did not begin: {self._program} is not running")
+            raise NoEffect(f"{self.name} was not injected: {self._program} is not running")
         self._inject()
         return self._program.name
 
@@ -31,8 +31,9 @@ class _Kill(_ProgramFault):
     def _inject(self) -> None:
         self._program.kill()
 
-    def end(self) -> None:
+    def end(self) -> Outcome:
         self._program.restart()
+        return {"felt": True}
 
 
 class _Pause(_ProgramFault):
@@ -41,8 +42,9 @@ class _Pause(_ProgramFault):
     def _inject(self) -> None:
         self._program._signal(signal.SIGSTOP)
 
-    def end(self) -> None:
+    def end(self) -> Outcome:
         self._program._signal(signal.SIGCONT)
+        return {"felt": True}
 
 
 class _Partition(_ProgramFault):
@@ -53,11 +55,11 @@ class _Partition(_ProgramFault):
         self._held_before = relay.held
         relay.passing.clear()
 
-    def end(self) -> None:
+    def end(self) -> Outcome:
         relay = self._program._proxy.relay
         relay.passing.set()
-        if relay.held == self._held_before:
-            raise NoEffect(f"partition had no effect: {self._program} and the API server sent nothing meanwhile")
+        return {"felt": relay.held != self._held_before,
+                "why_not_felt": f"{self._program} and the API server sent nothing meanwhile"}
 
 
 class _Crash(_ProgramFault):
@@ -75,11 +77,10 @@ class _Crash(_ProgramFault):
         if self._write is not None:
             self._program.restart()
 
-    def end(self) -> None:
+    def end(self) -> Outcome:
         self._program._proxy.core.keep_responses()
         self._watcher.join()
-        if self._write is None:
-            raise NoEffect(f"crash had no effect: {self._program} made no write meanwhile")
+        return {"felt": self._write is not None, "why_not_felt": f"{self._program} made no write meanwhile"}
 
 
 PROGRAM_FAULTS: dict[str, Callable[[Program], Injection]] = {

@@ -1,4 +1,4 @@
-"""The part of the pytest plugin that runs the pending checks when their test or fixture ends."""
+"""The part of the pytest plugin that runs the pending checks of fixtures and teardowns."""
 
 # mypy: allow-untyped-decorators
 
@@ -13,8 +13,8 @@ from .pending import Scope
 
 
 @pytest.hookimpl(wrapper=True, trylast=True)
-def pytest_runtest_call() -> Generator[None, Any, Any]:
-    """A test that has failed needs no further reason."""
+def pytest_runtest_teardown() -> Generator[None, Any, Any]:
+    """A teardown that has failed needs no further reason."""
     __tracebackhide__ = True
     scope = Scope()
     try:
@@ -25,9 +25,6 @@ def pytest_runtest_call() -> Generator[None, Any, Any]:
         raise
     scope.finish()
     return result
-
-
-pytest_runtest_teardown = pytest_runtest_call
 
 
 @pytest.hookimpl(wrapper=True)

@@ -90,6 +90,7 @@ def pytest_configure(config: pytest.Config) -> None:
     load_acceptance(config)
     config.pluginmanager.register(Remote(config), "kubeproof-remote")
     config.pluginmanager.register(pytest_results)
+    config.pluginmanager.import_plugin("kubeproof.pytest_run")
     config.pluginmanager.import_plugin("kubeproof.pytest_default_config")
     config.pluginmanager.import_plugin("kubeproof.pytest_pending")
     config.pluginmanager.import_plugin("kubeproof.pytest_mistakes")

@@ -96,41 +96,45 @@ def _guest_of(item: pytest.Item) -> Optional[Guest]:
     return None if cluster is None else remote_of(item.config).guests.get(cluster)
 
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_call(item: pytest.Item) -> None:
+def begin_test(item: pytest.Item, used: Optional[Cluster]) -> None:
     """On a shared cluster, the observations of an earlier test must not be taken for this one's."""
     forget_truth_tests()
-    used, guest = cluster_of(item), _guest_of(item)
+    guest = _guest_of(item)
     if used is not None and used._last_run is not None and used._last_run._is_reported:
         used._last_run = None
     if guest is not None:
         guest.as_written = bool(wishes_of(item).get("as_written"))
 
 
-@pytest.hookimpl(hookwrapper=True)
-def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
-    """Decides the outcome of one phase of a test."""
-    report = (yield).get_result()
+def _seed_of(item: pytest.Item) -> Any:
+    used = cluster_of(item)
+    return getattr(item, "funcargs", {}).get("kubeproof_seed", used and used._seed)
+
+
+def decide_outcome(item: pytest.Item, call: pytest.CallInfo[None], report: Any) -> bool:
+    """Sets the outcome and the findings of one phase of a test. Returns whether it failed, even if that is accepted."""
     error = call.excinfo.value if call.excinfo else None
-    behaviour = behaviour_of(item)
     report.uses_kubeproof = uses_kubeproof(item)
     # With pytest-xdist, the process that writes the reports does not know this test's Secrets.
     if uses_cluster(item):
         redact_report(report)
     _skip_if_unsupported(item, report, error)
     _withhold_verdict(item, report, error)
-    used = cluster_of(item)
-    seed = getattr(item, "funcargs", {}).get("kubeproof_seed", used and used._seed)
-    has_failed = report.failed  # even if that is accepted
+    has_failed: bool = report.failed
     if has_failed and not report.kubeproof_doubt:
-        add_findings(report, item, error, behaviour, seed)
+        add_findings(report, item, error, behaviour_of(item), _seed_of(item))
         for finding in getattr(report, "kubeproof_findings", ()) if report.uses_kubeproof else ():
             finding["result"] = id_of(item)
-    remote = remote_of(item.config)
+    return has_failed
+
+
+def add_result(item: pytest.Item, call: pytest.CallInfo[None], report: Any, *, has_failed: bool) -> None:
+    """Adds to the report of one phase its logs and files, and the test's entry in results.json."""
+    behaviour, seed, remote = behaviour_of(item), _seed_of(item), remote_of(item.config)
     report.kubeproof_left, remote.left = remote.left, []
     if report.when != "call" and report.passed:
         return
-    steps = list(_failed_step(item, error))
+    steps = list(_failed_step(item, call.excinfo.value if call.excinfo else None))
     if report.when != "teardown":
         if report.failed and seed is not None:
             report.sections.append((AGAIN, f"again: {again(item, seed)}"))

@@ -7,6 +7,8 @@ from dataclasses import replace
 from random import Random
 from typing import Any, Iterator, Mapping, Optional
 
+import _kubeproof
+
 from .awaitables import resolve
 from .errors import ApiError, Error, NoEffect, Unreachable
 from .injecting import Injecting
@@ -50,11 +52,11 @@ class RecurringFault:
             cluster.faults._check(self.__name__, target, fields, count=1)
 
     def __call__(self, cluster: Injecting, random: Random) -> None:
-        cluster.sleep(self._every / 2 * random.uniform(0.5, 1.5))
+        interval = _kubeproof.FaultInterval(self._every, self._lasting, random.getrandbits(63))
         while True:
+            cluster.sleep(interval.next())
             with suppress(NoEffect):  # the nemesis's tally has it
-                self._inject(cluster, random, self._lasting * random.uniform(0.5, 1.5))
-            cluster.sleep(max(self._every - self._lasting, 0.001) * random.uniform(0.5, 1.5))
+                self._inject(cluster, random, interval.next())
 
     def inject_once(self, cluster: Injecting, random: Random) -> None:
         """Injects the fault for exactly its duration, as soon as it has a target."""

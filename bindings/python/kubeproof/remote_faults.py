@@ -2,15 +2,55 @@
 
 from __future__ import annotations
 
-import subprocess
-import tempfile
+from contextlib import suppress
 from pathlib import Path
 from typing import Any, NoReturn, cast
 
+import _kubeproof
+
+from .core import Core
 from .deployment import Deploying
-from .errors import Error, UnsupportedFault
+from .errors import Error, NoEffect, UnsupportedFault
 from .faults import Faults
-from .injection import Injection, RunnerInjection, chaos_command
+from .injection import CoreInjection, Injection, Outcome
+
+
+class _JournaledInjection(CoreInjection):
+    """A fault with a journal in the cluster. `chaos stop` can end it, and a guard undoes it if the test is killed.
+
+    `checked` says that such a fault was accepted earlier, so that a refusal concerns only this moment.
+    """
+
+    def __init__(self, cluster: Core, experiment: dict[str, Any], described: dict[str, Any], seed: int, *,
+                 kubeconfig: Path, context: str, checked: bool):
+        super().__init__(cluster, experiment, described, seed)
+        self._access, self._checked = (str(kubeconfig), context), checked
+
+    def _create(self) -> _kubeproof.Injection:
+        try:
+            self._cluster._held.check_injection(self._experiment)
+        except (Error, ValueError) as error:  # pytest would skip the test for an Unsupported
+            raise (NoEffect if self._checked else Error)(str(error)) from None
+        try:
+            return _kubeproof.Injection(self._cluster._held, self._experiment, self._seed, *self._access)
+        except Error as error:
+            raise NoEffect(f"{self.name} was not injected: {error}") from None
+
+    def begin(self) -> str:
+        """A fault that does not begin leaves no journal."""
+        try:
+            return super().begin()
+        except Exception:
+            with suppress(Error):
+                self.end()
+            raise
+
+    def end(self) -> Outcome:
+        """If something cannot be undone, the guard tries again when this object or this process ends."""
+        outcome = super().end()
+        if self._injection is not None:
+            self._injection.close()
+        return outcome
 
 
 class _NoProcesses:
@@ -37,29 +77,33 @@ class RemoteFaults(Faults):
         self._connected = kubeconfig.read_bytes()
         self._context = context
 
-    def _flags(self) -> list[str]:
+    def _unchanged_kubeconfig(self) -> Path:
         if self._kubeconfig.read_bytes() != self._connected:
             raise Error(f"{self._kubeconfig} has changed since connect(), and may now lead to another cluster")
-        return [f"--kubeconfig={self._kubeconfig}", *([f"--context={self._context}"] if self._context else [])]
+        return self._kubeconfig
+
+    def _flags(self) -> list[str]:
+        context = [f"--context={self._context}"] if self._context else []
+        return [f"--kubeconfig={self._unchanged_kubeconfig()}", *context]
 
     def _is_process(self, target: Any) -> bool:
         return False
 
     def _check_experiment(self, experiment: dict[str, Any], described: dict[str, Any]) -> None:
-        if described["of_api"]:  # the runner checks all others itself
+        if described["of_api"]:  # the others are checked when they begin
             super()._check_experiment(experiment, described)
 
     def _check_plan(self, experiment: dict[str, Any], described: dict[str, Any]) -> None:
         if described["of_api"]:
             return self._check_experiment(experiment, described)
-        with tempfile.TemporaryDirectory(prefix="kubeproof-") as scratch:
-            plan = subprocess.run(chaos_command("plan", experiment, scratch, self._flags()), text=True, check=False,
-                                  stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
-        if plan.returncode != 0:
-            raise Error(plan.stderr.strip())
+        try:
+            self._cluster._held.plan_injection(experiment)
+        except (Error, ValueError) as error:  # as in _JournaledInjection
+            raise Error(str(error)) from None
         return None
 
     def _injection(self, experiment: dict[str, Any], described: dict[str, Any], checked: bool) -> Injection:
         if described["of_api"]:
             return super()._injection(experiment, described, checked)
-        return RunnerInjection(experiment, described, self._flags(), checked)
+        return _JournaledInjection(self._cluster, experiment, described, self._random.getrandbits(63),
+                                   kubeconfig=self._unchanged_kubeconfig(), context=self._context, checked=checked)

@@ -9,7 +9,7 @@ from random import Random
 from typing import Any, Optional
 
 from .errors import ApiError, Error, NoEffect
-from .injection import Injection
+from .injection import Injection, Outcome
 from .pod_ports import Conversation, forward_to_helper
 from .program import Program
 from .targets import Selection, _is_component, _members, _selection
@@ -118,11 +118,11 @@ class SupervisedKill(Injection):
         self._expiry.start()
         return hits
 
-    def end(self) -> None:
+    def end(self) -> Outcome:
         """Returns when the servers listen again. Whether one that does not has failed is for the clients to show."""
         self._expiry.cancel()
         if not self._supervisors:
-            raise NoEffect(f"{self.name} did not go as planned: it reached its limit")
+            return {"felt": True, "deviation": "did not go as planned: it reached its limit"}
         earlier_logs = {name: self._log(name) for name in self._names if self.changes_files}
         deadline = self._cluster.now + _START_TIME
         for supervisor in self._supervisors:
@@ -136,6 +136,7 @@ class SupervisedKill(Injection):
             except OSError:
                 continue
         self._hang_up()
+        return {"felt": True}
 
     def _keep_log(self, pod: str, earlier: str) -> None:
         """The server has exited. If its next run has ended too, the kubelet no longer serves the log of this one."""

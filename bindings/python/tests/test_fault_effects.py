@@ -102,11 +102,11 @@ def test_agents_distinguish_probes_from_the_traffic_of_other_pods(cluster):
     with pytest.raises(kp.NoEffect, match="lying-sync"), cluster.faults.inject("lying-sync", first):
         pass
 
-    # The runner of a user's cluster reports the same facts. No other pod has called the third one.
+    # A user's cluster has the same facts. No other pod has called the third one.
     with kp.connect(cluster.kubeconfig, allow_disruptive=True) as remote:
         said = []
         remote.faults.listener = said.append
-        with pytest.raises(kp.NoEffect, match=f"^reset {ONLY_PROBES}; port_forward and url bypass"):
+        with pytest.raises(kp.NoEffect, match=f"^reset had no effect: it {ONLY_PROBES}; port_forward and url bypass"):
             with remote.port_forward(third, 80), remote.faults.inject("reset", third):
                 await_probe(third)
         with remote.faults.inject("reset", first, peers=second):
@@ -122,7 +122,7 @@ def test_lying_syncs_of_a_pod_are_no_evidence_even_if_they_hit(sim):
             return "db-0"
 
         def end(self):
-            pass
+            return {"felt": True, "needs_power_cut": True}
 
     with pytest.raises(kp.NoEffect, match="without a power cut"), sim.faults._holding(Hitting()):
         pass

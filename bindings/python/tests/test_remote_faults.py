@@ -1,6 +1,11 @@
 """Faults on a cluster that is known only by its kubeconfig."""
+import signal
+import subprocess
+import sys
+
 import pytest
 
+import _kubeproof
 import kubeproof as kp
 
 
@@ -24,12 +29,38 @@ def test_a_fault_lasts_as_long_as_its_block(remote):
 
 
 def test_a_fault_without_evidence_is_an_error(remote):
-    with pytest.raises(kp.Error, match="no fault had an effect"), remote.faults.inject("drain"):
+    with pytest.raises(kp.Error, match="drain had no effect"), remote.faults.inject("drain"):
         pass
     with pytest.raises(kp.Error, match="while it was held"), remote.faults.inject("cordon", limit=0.1):
-        remote.eventually(lambda: not remote.list("configmaps", labels="chaos.kubeproof/journal"))
+        remote.eventually(lambda: not journals(remote))
     with pytest.raises(kp.Error, match="agent"):
         remote.faults.pause("kubelet-node-1")
+
+
+def journals(cluster):
+    return cluster.list("configmaps", labels="chaos.kubeproof/journal")
+
+
+def chaos(cluster, verb):
+    command = [_kubeproof.find_program(), "chaos", verb, f"--kubeconfig={cluster.kubeconfig}"]
+    return subprocess.run(command, capture_output=True, text=True, check=True, timeout=120).stdout
+
+
+def test_chaos_stop_ends_a_fault_while_its_block_goes_on(remote):
+    with pytest.raises(kp.NoEffect, match="it was stopped by"), remote.faults.inject("cordon"):
+        assert "python-cordon has ended" in chaos(remote, "stop")
+        assert not is_cordoned(remote) and not journals(remote)
+    assert "not ended" not in chaos(remote, "history")
+
+
+def test_a_fault_is_undone_when_its_test_is_killed(remote):
+    test = ("import os, sys, kubeproof as kp\n"
+            "with kp.connect(sys.argv[1], allow_disruptive=True).faults.inject('cordon'):\n"
+            "    os.killpg(0, 9)")
+    ended = subprocess.run([sys.executable, "-c", test, remote.kubeconfig], start_new_session=True, timeout=120)
+    assert ended.returncode == -signal.SIGKILL
+    remote.eventually(lambda: "interrupted" in chaos(remote, "history"))
+    assert not is_cordoned(remote) and not journals(remote)
 
 
 def test_delete_object_is_refused_before_anything_is_deleted(remote):
@@ -51,7 +82,7 @@ def test_a_fault_that_may_destroy_data_needs_consent(remote, monkeypatch):
         remote.eventually(lambda: "bare" not in [pod.name for pod in remote.list("pods")])
 
 
-def test_a_nemesis_works_through_the_runner(remote):
+def test_a_nemesis_works_on_it(remote):
     class Looking(kp.Workload):
         def client(self, cluster, number):
             return cluster

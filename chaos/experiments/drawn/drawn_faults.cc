@@ -116,9 +116,9 @@ void DrawnFaults::EndRound() {
   if (course_->over() && course_->begun().code() == Code::kAborted) return;  // it was not due yet
   const bool is_over = cluster_.Pump([this] { return course_->over(); }, kTimeToRecover);
   round_.span = course_->span();
-  round_.effect = course_->effect();
-  round_.problem = course_->begun().ok() ? course_->problem() : course_->begun().message();
-  const bool had_effect = round_.span && course_->had_effect().value_or(false);
+  round_.effect = course_->Effect().description;
+  round_.problem = course_->begun().ok() ? course_->Progress().problem : course_->begun().message();
+  const bool had_effect = course_->Judge().effect == FaultVerdict::Effect::kShown;
   if (had_effect && round_.problem.empty()) {
     round_.overlap = std::min(round_.span->to, work_ended) - std::max(round_.span->from, *working_since_);
   }

@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <utility>
 
 #include "chaos/experiments/host/run_cleanup.h"
 #include "reference/base/check.h"
@@ -57,6 +58,8 @@ UndoGuard::UndoGuard(const cli::Ground& ground, const std::string& run_id, const
   close(ends[0]);
   line_ = ends[1];
 }
+
+void UndoGuard::UndoNow() { close(std::exchange(line_, -1)); }
 
 UndoGuard::~UndoGuard() {
   (void)!write(line_, &kAllIsUndone, 1);

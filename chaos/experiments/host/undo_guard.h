@@ -16,6 +16,9 @@ class UndoGuard {
   UndoGuard(const UndoGuard&) = delete;
   UndoGuard& operator=(const UndoGuard&) = delete;
 
+  // Makes the guard undo the run as if this process had ended. The destructor waits for that.
+  void UndoNow();
+
  private:
   int line_ = -1;  // to the guard, which hears when this process ends
   int guard_ = -1;

@@ -15,8 +15,6 @@ constexpr Duration kToleratedSilence = 5s;
 constexpr Duration kLongWait = 1s;
 constexpr Duration kLongPause = 5s;
 
-bool IsEffective(const FaultCourse& course) { return course.begun().ok() && course.had_effect().value_or(true); }
-
 // One line for each probe, however often it failed.
 void NoteFailures(const Probe& probe, const SteadyState& steady, const reports::Claim& so_far, Evidence& evidence) {
   Duration total{};
@@ -41,30 +39,14 @@ void NoteFailures(const Probe& probe, const SteadyState& steady, const reports::
                            (is_tolerated ? ", which was tolerated" : "") + " (" + why + ")");
 }
 
-std::string WhyNoEffect(const FaultCourse& course) {
-  if (course.hit_only_probes()) return "it hit only the kubelet's probes, and no pod became unready or restarted";
-  return course.plan().info().kind == fixtures::FaultKind::kPowerCut ? "all written data had already reached the disk"
-                                                                     : "it did not hit any request or operation";
-}
-
 }  // namespace
 
 std::string DeviationOf(const FaultCourse& course) {
-  if (course.over() && !course.begun().ok())
-    return course.plan().ToString() + " was not injected: " + course.begun().message();
-  const std::string problem = course.begun().ok() ? course.problem() : "";
-  return problem.empty() ? "" : course.plan().ToString() + " did not go as planned: " + problem;
+  const std::string deviation = course.Deviation();
+  return deviation.empty() ? "" : course.plan().ToString() + " " + deviation;
 }
 
 std::string GapOf(const FaultCourse& course) { return course.plan().optional ? "" : DeviationOf(course); }
-
-api::Value HoldStatus(std::string_view state, const std::vector<std::unique_ptr<FaultCourse>>& courses,
-                      const std::string& gap) {
-  std::vector<api::Value> faults;
-  for (const auto& course : courses)
-    faults.push_back(course->ToValue().With("problem", gap.empty() ? GapOf(*course) : gap));
-  return api::Obj({{"state", state}, {"faults", api::Value::Array(std::move(faults))}});
-}
 
 void Include(const reports::Claim& part, reports::Claim& whole) {
   std::ranges::copy(part.evidence, std::back_inserter(whole.evidence));
@@ -89,7 +71,7 @@ Time EndOfFaults(const std::vector<std::unique_ptr<FaultCourse>>& courses, fixtu
 }
 
 int64_t CountEffective(const std::vector<std::unique_ptr<FaultCourse>>& courses) {
-  return std::ranges::count_if(courses, [](const auto& course) { return IsEffective(*course); });
+  return std::ranges::count_if(courses, [](const auto& course) { return course->Judge().may_have_had_effect(); });
 }
 
 Evidence EvidenceOfFaults(const std::vector<std::unique_ptr<FaultCourse>>& courses) {
@@ -100,20 +82,19 @@ Evidence EvidenceOfFaults(const std::vector<std::unique_ptr<FaultCourse>>& cours
     const std::string name = course->plan().ToString();
     const bool is_optional = course->plan().optional;
     const std::string deviation = DeviationOf(*course);
-    if (const auto failure = course->failure()) evidence.findings.push_back(*failure);
+    const FaultEffect effect = course->Effect();
+    const FaultVerdict verdict = course->Judge();
+    if (effect.failure) evidence.findings.push_back(*effect.failure);
     if (!deviation.empty()) {
       is_optional ? claim.Limit(deviation) : claim.Doubt(deviation);
       if (is_optional) evidence.notes.push_back(deviation);
     }
-    if (course->begun().ok() && !course->effect().empty()) evidence.notes.push_back(name + ": " + course->effect());
-    if (IsEffective(*course)) {
-      if (!course->had_effect()) claim.Limit(name + " was injected, but this backend does not measure its effect");
-      if (!course->limit().empty()) claim.Limit(name + " " + course->limit());
-      continue;
-    }
+    if (course->span() && !effect.description.empty()) evidence.notes.push_back(name + ": " + effect.description);
+    for (const std::string& limit : verdict.limits) claim.Limit(name + " " + limit);
+    if (verdict.may_have_had_effect()) continue;
     if (is_optional) evidence.idle.push_back(name);
     if (!deviation.empty()) continue;
-    evidence.notes.push_back(name + " had no effect: " + WhyNoEffect(*course));
+    evidence.notes.push_back(name + " " + verdict.objection);
     is_optional ? void(claim.Limit(name + " had no effect")) : missed.push_back(name);
   }
   if (const int64_t count = CountEffective(courses); count > 0) {

@@ -33,10 +33,6 @@ std::string DeviationOf(const FaultCourse& course);
 // Why this fault already rules out a pass; empty if it does not.
 std::string GapOf(const FaultCourse& course);
 
-// {"state": "held" or "ended", "faults": [...]}. Each fault has FaultCourse::ToValue and a `problem`, which is `gap` or
-// else its own.
-api::Value HoldStatus(std::string_view state, const std::vector<std::unique_ptr<FaultCourse>>& courses,
-                      const std::string& gap);
 bool AllOver(const std::vector<std::unique_ptr<FaultCourse>>& courses);
 // The present, except on a user's cluster: faults of agents may have ended long before their reports arrived.
 Time EndOfFaults(const std::vector<std::unique_ptr<FaultCourse>>& courses, fixtures::Cluster& cluster);

@@ -42,7 +42,7 @@ bool ExperimentRounds::Settle() {
   for (const auto& course : courses_) {
     if (!course->span()) continue;
     spans_.push_back(*course->span());
-    effects_ += course->had_effect().value_or(true) ? 1 : 0;
+    effects_ += course->Judge().may_have_had_effect() ? 1 : 0;
   }
   courses_.clear();
   return healthy;

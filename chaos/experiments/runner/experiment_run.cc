@@ -71,7 +71,6 @@ class Runner {
       InjectFaults();
       AwaitRecovery();
       Judge();
-      if (options_.is_released) options_.on_hold_status(HoldStatus("ended", courses_, gap_));
     }
     Decide();
     CleanUp();
@@ -282,7 +281,6 @@ class Runner {
     if (!MustStop() && options_.is_released()) gap_ = "the input ended before all faults had begun";
     if (MustStop()) return;
     Say("holding the faults");
-    options_.on_hold_status(HoldStatus("held", courses_, gap_));
     const auto has_expired = [](const auto& course) {
       return course->plan().has_duration() && course->begun().ok() && course->over();
     };

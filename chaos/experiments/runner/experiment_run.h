@@ -33,8 +33,6 @@ struct ExperimentOptions {
   std::function<void(const reports::Step&)> on_step;
   // If set, the faults are held until it returns true. They must not end before.
   std::function<bool()> is_released = nullptr;
-  // Receives the HoldStatus of evidence.h when the faults are held, and when they have ended.
-  std::function<void(const api::Value&)> on_hold_status = [](const api::Value&) {};
   // For a caller that steers the run by what it observes. A fault that is due waits until `may_begin` returns true for
   // its index, and is dropped if that never happens. All faults end with the first one, or on `has_seen_enough`.
   // Even an optional fault must then be injected, and the first one must last.

@@ -19,7 +19,7 @@ void ExperimentTimeline::AddFaults(const std::vector<std::unique_ptr<FaultCourse
   for (const auto& course : courses) {
     const auto& span = course->span();
     if (!span) continue;
-    const bool noticed = course->had_effect().value_or(true);
+    const bool noticed = course->Judge().may_have_had_effect();
     Add(span->from, "fault " + span->what, kBegins, noticed ? "" : "had no effect");
     if (span->to > span->from) Add(span->to, "fault " + span->what, kEnds);
   }

@@ -89,7 +89,7 @@ class SimulatedBreakTest : public testing::Test {
   Status Begin(const std::string& fault) {
     const Experiment experiment = OfWebPods(fault);
     if (Status able = CheckExperiment(experiment, cluster_); !able.ok()) return able;
-    break_ = MakeBreak({cluster_, radius_, ""}, experiment.faults[0], Random(1));
+    break_ = MakeFault({cluster_, radius_, ""}, experiment.faults[0], Random(1));
     std::optional<Status> begun;
     break_->Begin(1h, [&](const Result<std::string>& what) { begun = what.status(); });
     CHECK(cluster_.Pump([&] { return begun.has_value(); }, 10s));
@@ -99,7 +99,7 @@ class SimulatedBreakTest : public testing::Test {
   // Returns what was measured.
   std::string End() {
     break_->End([] {});
-    return break_->effect();
+    return break_->Effect().description;
   }
 
   const Exchange& Ask(const std::string& pod = "web") {
@@ -117,7 +117,7 @@ class SimulatedBreakTest : public testing::Test {
 
   fixtures::SimCluster cluster_{{.seed = 1, .members = 1, .nodes = 1}};
   BlastRadius radius_{Safety()};
-  std::unique_ptr<BreakAtWork> break_;
+  std::unique_ptr<ActiveFault> break_;
   std::list<Exchange> exchanges_;
 };
 
@@ -303,7 +303,7 @@ TEST_F(SimulatedBreakTest, AFaultFollowsItsPodToNewContainers) {
   ASSERT_TRUE(Begin("memory, size: 200Mi").ok());
   Wait(2min);
   EXPECT_GE(Container()["restartCount"].AsInt(), 3);
-  EXPECT_EQ(break_->problem(), "");
+  EXPECT_EQ(break_->Progress().problem, "");
   End();
   Wait(6min);
   EXPECT_TRUE(IsReady("web"));
@@ -314,7 +314,7 @@ TEST_F(SimulatedBreakTest, AFaultEndsWithItsPodAndSaysSo) {
   ASSERT_TRUE(Begin("delay").ok());
   cluster_.client().Delete({client::kPods, "default", "web", ""}, {}, [](const auto&) {});
   Wait(10s);
-  EXPECT_THAT(break_->problem(), ::testing::MatchesRegex("ended after .*s: the pod web was deleted"));
+  EXPECT_THAT(break_->Progress().problem, ::testing::MatchesRegex("ended after .*s: the pod web was deleted"));
 }
 
 TEST_F(SimulatedBreakTest, SidecarsAreContainers) {

@@ -57,7 +57,7 @@ void StepCourse::Drain() {
   const auto drained = [this](const Status& status) {
     status.ok() ? Stop() : Finish({Code::kFailedPrecondition, "its node is not drained: " + status.message()});
   };
-  drain_->Begin(alive_.Wrap([this, drained](const Result<std::vector<std::string>>& cordoned) {
+  drain_->Begin({}, alive_.Wrap([this, drained](const Result<std::string>& cordoned) {
     if (!cordoned.ok()) return drained(cordoned.status());
     Await("/api/v1/pods?fieldSelector=" + PercentEncode("spec.nodeName=" + node()), PodsToLeave, options_.drain_timeout,
           drained);

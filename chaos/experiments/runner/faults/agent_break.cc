@@ -31,14 +31,13 @@ constexpr Duration kShortestFollowing = 1s;
 
 Status Unavailable(const std::string& why) { return {Code::kUnavailable, why}; }
 
-class AgentBreak : public BreakAtWork {
+class AgentBreak : public ActiveFault {
  public:
   AgentBreak(const ExperimentGround& ground, NodeBreakPlan plan, const Random& random)
       : ground_(ground),
         env_(ground.cluster.env()),
         client_(ground.cluster.client()),
         radius_(ground.radius),
-        reaches_pods_(ground.reaches_pods),
         plan_(std::move(plan)),
         random_(random),
         agents_(env_, client_, client::kLeases, {.ns = kAgentNamespace, .max_backoff = kReconnectInterval}),
@@ -76,47 +75,22 @@ class AgentBreak : public BreakAtWork {
     Write();
   }
 
-  std::vector<std::string> victims() const override { return victims_.names; }
-  std::optional<bool> had_effect() const override {
-    return hit_only_probes() ? pods_.has_reacted() : !effect().empty();
-  }
-  bool hit_only_probes() const override {
-    const auto hit_more = [](const Follower& each) {
-      return !each.work->effect().empty() && !each.work->hit_only_probes();
-    };
-    return !reaches_pods_ && std::ranges::none_of(followers_, hit_more) && HitOnlyOwnNode(progress_.effect()) &&
-           pods_.has_network_probes();
-  }
-  std::string effect() const override {
-    std::string text = progress_.effect();
-    for (const Follower& follower : followers_) {
-      const std::string more = follower.work->effect();
-      if (!more.empty())
-        text += (text.empty() ? "" : "; ") + ("in the new pod " + follower.work->plan_.names.front() + ", " + more);
-    }
-    return text;
-  }
-  std::optional<Interval> measured() const override { return progress_.measured(); }
-  std::string problem() const override {
-    if (!pods_.problem().empty()) return pods_.problem();
-    const std::string reported = progress_.problem();
-    return reported.empty() ? problem_ : reported;
+  FaultEffect Effect() const override {
+    FaultEffect result{.felt = hit_only_probes() ? pods_.has_reacted() : !effect().empty(),
+                       .description = effect(),
+                       .limit = limit(),
+                       .is_of_network = HitsNetwork(plan_.fault.kind),
+                       .hit_only_probes = hit_only_probes(),
+                       .needs_power_cut = plan_.fault.kind == FaultKind::kLyingSync};
+    if (plan_.fault.kind == FaultKind::kPowerCut) result.why_not_felt = "all written data had already reached the disk";
+    return result;
   }
 
-  // text of: the reports of agents, whose release may be another one; wire_text_test.cc fixes the words
-  std::string limit() const override {
-    std::vector<std::string> limits;
-    for (const std::string& limit : {pods_.limit(), DescribeShortfall(plan_.share, victims_.names.size())}) {
-      if (!limit.empty()) limits.push_back(limit);
-    }
-    if (effect().find(kMemoryRanOut) != std::string::npos) {
-      limits.emplace_back("did not hold the memory for its whole duration, because the kernel killed the load");
-    }
-    if (effect().find(kMemoryWasReduced) != std::string::npos)
-      limits.emplace_back("held less memory than its size, which the container's limit does not allow");
-    if (effect().find(kSparedConnections) != std::string::npos)
-      limits.emplace_back("spared connections that were already open, and that the agent could not close");
-    return Join(limits, ", and ");
+  FaultProgress Progress() const override {
+    std::string problem = pods_.problem().empty() ? progress_.problem() : pods_.problem();
+    return {.problem = problem.empty() ? problem_ : std::move(problem),
+            .measured = progress_.measured(),
+            .victims = victims_.names};
   }
 
  private:
@@ -130,6 +104,39 @@ class AgentBreak : public BreakAtWork {
     bool is_on = false;
     bool was_refused = false;
   };
+
+  bool hit_only_probes() const {
+    const auto hit_more = [](const Follower& each) {
+      return !each.work->effect().empty() && !each.work->hit_only_probes();
+    };
+    return std::ranges::none_of(followers_, hit_more) && HitOnlyOwnNode(progress_.effect()) &&
+           pods_.has_network_probes();
+  }
+  std::string effect() const {
+    std::string text = progress_.effect();
+    for (const Follower& follower : followers_) {
+      const std::string more = follower.work->effect();
+      if (!more.empty())
+        text += (text.empty() ? "" : "; ") + ("in the new pod " + follower.work->plan_.names.front() + ", " + more);
+    }
+    return text;
+  }
+
+  // text of: the reports of agents, whose release may be another one; wire_text_test.cc fixes the words
+  std::string limit() const {
+    std::vector<std::string> limits;
+    for (const std::string& limit : {pods_.limit(), DescribeShortfall(plan_.share, victims_.names.size())}) {
+      if (!limit.empty()) limits.push_back(limit);
+    }
+    if (effect().find(kMemoryRanOut) != std::string::npos) {
+      limits.emplace_back("did not hold the memory for its whole duration, because the kernel killed the load");
+    }
+    if (effect().find(kMemoryWasReduced) != std::string::npos)
+      limits.emplace_back("held less memory than its size, which the container's limit does not allow");
+    if (effect().find(kSparedConnections) != std::string::npos)
+      limits.emplace_back("spared connections that were already open, and that the agent could not close");
+    return Join(limits, ", and ");
+  }
 
   // Pods remain peers without the permission to list Services.
   void FindPeers(const PeerChoice& peers) {
@@ -240,7 +247,7 @@ class AgentBreak : public BreakAtWork {
 
   void ReportBegin() {
     Enter(Stage::kOn);
-    if (const auto interval = measured()) {
+    if (const auto interval = progress_.measured()) {
       const Time due = interval->from + plan_.fault.lasts;
       if (!plan_.of_control_plane) pods_.OnNewPod([this, due](const Value& pod) { Follow(pod, due); });
       pods_.Start(victims_.followed, interval->from, plan_.fault.lasts);
@@ -274,7 +281,6 @@ class AgentBreak : public BreakAtWork {
   runtime::Env& env_;
   client::KubeClient& client_;
   BlastRadius& radius_;
-  const bool reaches_pods_;
   NodeBreakPlan plan_;
   Random random_;
   Victims victims_;
@@ -296,7 +302,7 @@ class AgentBreak : public BreakAtWork {
 
 }  // namespace
 
-std::unique_ptr<BreakAtWork> MakeAgentBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+std::unique_ptr<ActiveFault> MakeAgentBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
                                             const Random& random) {
   return std::make_unique<AgentBreak>(ground, plan, random);
 }

@@ -7,7 +7,7 @@
 
 namespace kp::chaos {
 
-std::unique_ptr<BreakAtWork> MakeAgentBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+std::unique_ptr<ActiveFault> MakeAgentBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
                                             const Random& random);
 
 }  // namespace kp::chaos

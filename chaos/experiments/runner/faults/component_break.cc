@@ -27,7 +27,7 @@ std::map<std::string, int> PidsOf(fixtures::Cluster& cluster, const std::string&
   return pids;
 }
 
-class ComponentBreak : public BreakAtWork {
+class ComponentBreak : public ActiveFault {
  public:
   ComponentBreak(fixtures::Cluster& cluster, FaultSpec fault, int64_t owner)
       : cluster_(cluster), fault_(std::move(fault)), owner_(owner), renewal_(cluster.env()) {}
@@ -51,8 +51,9 @@ class ComponentBreak : public BreakAtWork {
     done();
   }
 
-  std::optional<bool> had_effect() const override { return hits_ > 0; }
-  std::string effect() const override { return is_reset() && hits_ > 0 ? "hit " + Counted(hits_, "connection") : ""; }
+  FaultEffect Effect() const override {
+    return {.felt = hits_ > 0, .description = is_reset() && hits_ > 0 ? "hit " + Counted(hits_, "connection") : ""};
+  }
 
  private:
   bool is_reset() const { return fault_.kind == fixtures::FaultKind::kReset; }
@@ -80,7 +81,7 @@ Status CheckComponentBreak(const FaultSpec& fault, fixtures::Cluster& cluster) {
   return fault.kind == fixtures::FaultKind::kClockSkew ? CanPatchClocks() : Status::Ok();
 }
 
-std::unique_ptr<BreakAtWork> MakeComponentBreak(fixtures::Cluster& cluster, const FaultSpec& fault, Random random) {
+std::unique_ptr<ActiveFault> MakeComponentBreak(fixtures::Cluster& cluster, const FaultSpec& fault, Random random) {
   return std::make_unique<ComponentBreak>(cluster, fault, random.Between(1, INT32_MAX));
 }
 

@@ -10,6 +10,6 @@ namespace kp::chaos {
 
 // kInvalidArgument for a target that there is not; kUnimplemented says what this machine lacks.
 Status CheckComponentBreak(const FaultSpec& fault, fixtures::Cluster& cluster);
-std::unique_ptr<BreakAtWork> MakeComponentBreak(fixtures::Cluster& cluster, const FaultSpec& fault, Random random);
+std::unique_ptr<ActiveFault> MakeComponentBreak(fixtures::Cluster& cluster, const FaultSpec& fault, Random random);
 
 }  // namespace kp::chaos

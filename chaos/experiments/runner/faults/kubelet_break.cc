@@ -10,7 +10,7 @@
 namespace kp::chaos {
 namespace {
 
-class KubeletBreak : public BreakAtWork {
+class KubeletBreak : public ActiveFault {
  public:
   KubeletBreak(ExperimentGround ground, NodeBreakPlan plan, FaultSpec fault, const Random& random)
       : ground_(std::move(ground)), plan_(std::move(plan)), fault_(std::move(fault)), random_(random) {}
@@ -32,8 +32,8 @@ class KubeletBreak : public BreakAtWork {
     done();
   }
 
-  std::optional<bool> had_effect() const override {
-    return std::ranges::any_of(parts_, [](const auto& part) { return part->had_effect().value_or(true); });
+  FaultEffect Effect() const override {
+    return {.felt = std::ranges::any_of(parts_, [](const auto& part) { return part->Effect().felt != false; })};
   }
 
  private:
@@ -41,9 +41,12 @@ class KubeletBreak : public BreakAtWork {
     if (parts_.size() == nodes_.size()) return begun_(fault_.name() + " " + Join(nodes_, ", "));
     PlannedBreak part{.process = fault_};
     part.process->target = "kubelet-" + nodes_[parts_.size()];
-    parts_.push_back(MakeBreak(ground_, part, random_));
+    parts_.push_back(MakeFault(ground_, part, random_));
     parts_.back()->Begin(lasts, alive_.Wrap([this, lasts](const Result<std::string>& what) {
-      what.ok() ? BeginNext(lasts) : End([this, what] { begun_(what); });
+      if (what.ok()) return BeginNext(lasts);
+      refused_ = std::move(parts_.back());
+      parts_.pop_back();
+      End([this, what] { begun_(what); });
     }));
   }
 
@@ -52,14 +55,15 @@ class KubeletBreak : public BreakAtWork {
   const FaultSpec fault_;
   Random random_;
   std::vector<std::string> nodes_;
-  std::vector<std::unique_ptr<BreakAtWork>> parts_;  // one for each node
+  std::vector<std::unique_ptr<ActiveFault>> parts_;  // one for each node
+  std::unique_ptr<ActiveFault> refused_;             // It must not be ended, and is still calling its completion.
   Completion<Result<std::string>> begun_;
   Alive alive_;
 };
 
 }  // namespace
 
-std::unique_ptr<BreakAtWork> MakeKubeletBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+std::unique_ptr<ActiveFault> MakeKubeletBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
                                               const FaultSpec& fault, const Random& random) {
   return std::make_unique<KubeletBreak>(ground, plan, fault, random);
 }

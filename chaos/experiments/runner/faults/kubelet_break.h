@@ -8,7 +8,7 @@
 namespace kp::chaos {
 
 // `fault` is what WithoutAgents has made of the plan.
-std::unique_ptr<BreakAtWork> MakeKubeletBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+std::unique_ptr<ActiveFault> MakeKubeletBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
                                               const FaultSpec& fault, const Random& random);
 
 }  // namespace kp::chaos

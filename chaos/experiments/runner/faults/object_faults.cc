@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "chaos/experiments/runner/cluster/workload_status.h"
-#include "chaos/experiments/runner/faults/fault_factory.h"
 #include "chaos/experiments/runner/faults/experiment_journal.h"
+#include "chaos/experiments/runner/faults/fault_factory.h"
 #include "chaos/experiments/runner/faults/object_edits.h"
 #include "chaos/experiments/runner/faults/shortfall.h"
 #include "fixtures/backends/drain.h"
@@ -102,14 +102,15 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
     }
   }
 
-  void Begin(Completion<Result<std::vector<std::string>>> done) {
+  void Begin(Completion<Result<std::string>> done) {
     const bool on_nodes = fault_.on_nodes();
     const client::ObjectRef all =
         on_nodes ? client::ObjectRef{client::kNodes, "", "", ""} : client::ObjectRef{client::kPods, fault_.ns, "", ""};
     const auto begun = [self = shared_from_this(), done = std::move(done)](const Result<Names>& hit) {
-      if (hit.ok() || self->ended_) return done(hit);
+      if (hit.ok()) return done(std::string(self->fault_.info().name) + " " + Join(*hit, ", "));
+      if (self->ended_) return done(hit.status());
       // What was done without an answer is undone first.
-      self->End([done, hit] { done(hit); });
+      self->End([done, hit] { done(hit.status()); });
     };
     if (!refs_.empty()) return ChooseNamed(begun);
     cluster_.client().List(all, {}, [self = shared_from_this(), begun](const ApiResult<Value>& list) {
@@ -144,26 +145,26 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
     });
   }
 
-  bool had_effect() const { return fault_.kind != FaultKind::kDrain || has_evicted_; }
-  bool in_progress() const { return victims_serve_; }
-  const std::string& problem() const { return problem_; }
-
-  std::string effect() const {
+  FaultEffect Effect() const {
     std::map<std::string, Names> pods;
     for (const auto& [pod, fate] : fates_) pods[fate].push_back(pod);
     Names parts;
     for (const auto& [fate, names] : pods) parts.push_back(fate + " " + Join(names, ", "));
-    return Join(parts, "; ");
+    Names limits;
+    if (const auto spared = refused_ + std::ssize(pods[kBlocked]); spared > 0)
+      limits.push_back("spared " + std::to_string(spared) + " of its pods, whose eviction was refused");
+    if (!shortfall_.empty()) limits.push_back(shortfall_);
+    return {.felt = fault_.kind != FaultKind::kDrain || has_evicted_,
+            .description = Join(parts, "; "),
+            .limit = Join(limits, ", and ")};
   }
 
-  std::string limit() const {
-    const auto spared =
-        refused_ + std::ranges::count_if(fates_, [](const auto& pod) { return pod.second == kBlocked; });
-    if (spared == 0) return shortfall_;
-    return "spared " + std::to_string(spared) + " of its pods, whose eviction was refused" +
-           (shortfall_.empty() ? "" : ", and " + shortfall_);
+  FaultProgress Progress() const {
+    using enum FaultProgress::Pending;
+    return {.problem = problem_,
+            .steps = std::max<size_t>(drained_.size(), 1),
+            .pending = victims_serve_ ? kConsequences : kNothing};
   }
-  size_t steps() const { return std::max<size_t>(drained_.size(), 1); }
 
   // No call that is still under way goes on.
   void Abandon() {
@@ -418,13 +419,9 @@ ActiveObjectFault::ActiveObjectFault(const ExperimentGround& ground, ObjectFault
 
 ActiveObjectFault::~ActiveObjectFault() { work_->Abandon(); }
 
-void ActiveObjectFault::Begin(Completion<Result<std::vector<std::string>>> done) { work_->Begin(std::move(done)); }
-void ActiveObjectFault::End(const std::function<void()>& done) { work_->End(done); }
-bool ActiveObjectFault::in_progress() const { return work_->in_progress(); }
-bool ActiveObjectFault::had_effect() const { return work_->had_effect(); }
-std::string ActiveObjectFault::effect() const { return work_->effect(); }
-std::string ActiveObjectFault::problem() const { return work_->problem(); }
-std::string ActiveObjectFault::limit() const { return work_->limit(); }
-size_t ActiveObjectFault::steps() const { return work_->steps(); }
+void ActiveObjectFault::Begin(Duration, Completion<Result<std::string>> done) { work_->Begin(std::move(done)); }
+void ActiveObjectFault::End(std::function<void()> done) { work_->End(done); }
+FaultEffect ActiveObjectFault::Effect() const { return work_->Effect(); }
+FaultProgress ActiveObjectFault::Progress() const { return work_->Progress(); }
 
 }  // namespace kp::chaos

@@ -9,6 +9,7 @@
 
 #include "chaos/experiments/runner/plan/object_fault_plan.h"
 #include "chaos/experiments/runner/plan/safety.h"
+#include "chaos/faults/active_fault.h"
 #include "fixtures/backends/cluster/cluster.h"
 #include "fixtures/injection/faults/fault_table.h"
 #include "reference/api/value.h"
@@ -27,25 +28,18 @@ Result<std::vector<api::Value>> CandidatesOf(const ObjectFault& fault, const Saf
 
 struct ExperimentGround;
 
-// One fault, from its beginning to its end.
-class ActiveObjectFault {
+// A fault of Scope::kObject. Its end undoes what can be undone: nodes take pods again, and objects are as they were.
+class ActiveObjectFault final : public ActiveFault {
  public:
   ActiveObjectFault(const ExperimentGround& ground, ObjectFault fault, const Random& random);
-  ~ActiveObjectFault();
+  ~ActiveObjectFault() override;
   ActiveObjectFault(const ActiveObjectFault&) = delete;
   ActiveObjectFault& operator=(const ActiveObjectFault&) = delete;
 
-  // Draws its targets, and tells their names. An error if there are none, or if the cluster refuses.
-  void Begin(Completion<Result<std::vector<std::string>>> done);
-  // Undoes what can be undone, however often it takes: nodes take pods again, and objects are as they were.
-  void End(const std::function<void()>& done);
-  // As in BreakAtWork.
-  bool had_effect() const;
-  bool in_progress() const;
-  std::string effect() const;
-  std::string problem() const;
-  std::string limit() const;
-  size_t steps() const;
+  void Begin(Duration duration, Completion<Result<std::string>> done) override;
+  void End(std::function<void()> done) override;
+  FaultEffect Effect() const override;
+  FaultProgress Progress() const override;
 
  private:
   class Work;

@@ -34,8 +34,8 @@ bool OrderProgress::MayHaveHappened() const {
   });
 }
 
-std::optional<BreakAtWork::Interval> OrderProgress::measured() const {
-  std::optional<BreakAtWork::Interval> interval;
+std::optional<FaultProgress::Interval> OrderProgress::measured() const {
+  std::optional<FaultProgress::Interval> interval;
   for (const auto& [name, node] : nodes_) {
     if (!node.report || !node.report->began) continue;
     if (!interval) interval = {sent_, sent_};

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "chaos/agent/orders.h"
-#include "chaos/experiments/runner/faults/fault_factory.h"
+#include "chaos/faults/active_fault.h"
 
 namespace kp::chaos {
 
@@ -24,8 +24,8 @@ class OrderProgress {
   // False if every agent that has received the order has refused it.
   bool MayHaveHappened() const;
 
-  // As in BreakAtWork. The interval runs from the last node's beginning to the last node's end.
-  std::optional<BreakAtWork::Interval> measured() const;
+  // As in FaultProgress and FaultEffect. The interval runs from the last node's beginning to the last node's end.
+  std::optional<FaultProgress::Interval> measured() const;
   std::string effect() const;
   std::string problem() const;
 

@@ -50,7 +50,7 @@ Obstacle ObstacleOf(const Value& workload, const Value& pods) {
   return {};
 }
 
-class RolloutBreak : public BreakAtWork {
+class RolloutBreak : public ActiveFault {
  public:
   RolloutBreak(const ExperimentGround& ground, const ObjectFault& fault)
       : cluster_(ground.cluster),
@@ -80,11 +80,11 @@ class RolloutBreak : public BreakAtWork {
     done();
   }
 
-  std::optional<bool> had_effect() const override { return pods_ > 0; }
-  std::string problem() const override { return problem_; }
-  std::optional<reports::Finding> failure() const override { return failure_; }
-  size_t steps() const override { return std::max<size_t>(pods_, 1); }
-  bool in_progress() const override { return in_progress_; }
+  FaultEffect Effect() const override { return {.felt = pods_ > 0, .failure = failure_}; }
+  FaultProgress Progress() const override {
+    using enum FaultProgress::Pending;
+    return {.problem = problem_, .steps = std::max<size_t>(pods_, 1), .pending = in_progress_ ? kWork : kNothing};
+  }
 
  private:
   client::ObjectDone Then(std::function<void(const Value&)> step) {
@@ -195,7 +195,7 @@ class RolloutBreak : public BreakAtWork {
 
 }  // namespace
 
-std::unique_ptr<BreakAtWork> MakeRolloutBreak(const ExperimentGround& ground, const ObjectFault& fault) {
+std::unique_ptr<ActiveFault> MakeRolloutBreak(const ExperimentGround& ground, const ObjectFault& fault) {
   return std::make_unique<RolloutBreak>(ground, fault);
 }
 

@@ -14,6 +14,6 @@ inline constexpr char kRolloutHasNoRoomRule[] = "rollout-has-no-room";
 inline constexpr char kRolloutIsBlockedRule[] = "rollout-is-blocked";
 
 // May pump.
-std::unique_ptr<BreakAtWork> MakeRolloutBreak(const ExperimentGround& ground, const ObjectFault& fault);
+std::unique_ptr<ActiveFault> MakeRolloutBreak(const ExperimentGround& ground, const ObjectFault& fault);
 
 }  // namespace kp::chaos

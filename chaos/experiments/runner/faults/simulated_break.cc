@@ -36,7 +36,7 @@ std::string EffectText(FaultKind kind, uint64_t amount) {
   return "hit " + Counted(amount, means == Means::kProxy ? "request" : means == Means::kTracer ? "call" : "packet");
 }
 
-class SimulatedBreak : public BreakAtWork {
+class SimulatedBreak : public ActiveFault {
  public:
   SimulatedBreak(const ExperimentGround& ground, NodeBreakPlan plan, const Random& random)
       : cluster_(dynamic_cast<fixtures::SimCluster&>(ground.cluster)),
@@ -64,17 +64,22 @@ class SimulatedBreak : public BreakAtWork {
     hit_only_probes() ? pods_.CheckReaction(std::move(done)) : done();
   }
 
-  std::optional<bool> had_effect() const override {
-    return hit_only_probes() ? pods_.has_reacted() : !effect().empty();
+  FaultEffect Effect() const override {
+    return {.felt = hit_only_probes() ? pods_.has_reacted() : !effect().empty(),
+            .description = effect(),
+            .limit = pods_.limit(),
+            .is_of_network = HitsNetwork(plan_.fault.kind),
+            .hit_only_probes = hit_only_probes()};
   }
-  bool hit_only_probes() const override {
+  FaultProgress Progress() const override { return {.problem = pods_.problem()}; }
+
+ private:
+  bool hit_only_probes() const {
     const auto spared_others = [](const auto& part) { return part.second->probe_hits == part.second->effect; };
     return HitsNetwork(plan_.fault.kind) && !effect().empty() && std::ranges::all_of(faults_, spared_others);
   }
-  std::string problem() const override { return pods_.problem(); }
-  std::string limit() const override { return pods_.limit(); }
 
-  std::string effect() const override {
+  std::string effect() const {
     if (is_of_clocks()) return skewed_reads_ == 0 ? "" : "hit " + Counted(skewed_reads_, "reading") + " of a clock";
     std::map<std::string, uint64_t> by_node;
     for (const auto& [node, fault] : faults_) by_node[node] += fault->effect;
@@ -85,7 +90,6 @@ class SimulatedBreak : public BreakAtWork {
     return Join(effects, ", ");
   }
 
- private:
   bool is_of_clocks() const { return InfoOf(plan_.fault.kind, Scope::kNode).mechanism.means == Means::kClockPatch; }
   uint64_t SkewedReads() const { return fixtures::CountEffects(*cluster_.faults(), FaultKind::kClockSkew); }
 
@@ -139,7 +143,7 @@ class SimulatedBreak : public BreakAtWork {
 
 }  // namespace
 
-std::unique_ptr<BreakAtWork> MakeSimulatedBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+std::unique_ptr<ActiveFault> MakeSimulatedBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
                                                 const Random& random) {
   return std::make_unique<SimulatedBreak>(ground, plan, random);
 }

@@ -8,7 +8,7 @@
 namespace kp::chaos {
 
 // The plan has passed CheckSimulated.
-std::unique_ptr<BreakAtWork> MakeSimulatedBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+std::unique_ptr<ActiveFault> MakeSimulatedBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
                                                 const Random& random);
 
 }  // namespace kp::chaos
