@@ -121,8 +121,7 @@ int RunControllerManager(int argc, char** argv) {
     if (!certificates.ok()) return certificates.status();
     options.certificates = *certificates;
     options.client = *client;
-    options.time_zone =
-        LocalTimeZone(std::getenv("TZ"), [&](const std::string& path) { return env.disk().ReadAll(path); });
+    options.time_zone = LocalTimeZone();
     if (options.identity.empty()) options.identity = process.name + "_" + env.random().Fork("identity").Uuid();
     const auto port = secure_port.Read(env);
     if (!port.ok()) return port.status();

@@ -1,21 +1,19 @@
-// Time zones by the system's database, such as "Europe/Berlin".
+// Time zones of the IANA database, such as "Europe/Berlin".
 #pragma once
 
-#include <optional>
+#include <functional>
 #include <string_view>
-#include <vector>
+#include <utility>
 
 #include "reference/base/time.h"
-#include "reference/base/time_zone_rule.h"
 
 namespace kp {
 
 class TimeZone {
  public:
-  // Of a file in the format TZif (RFC 8536). Nothing when it is another one.
-  static std::optional<TimeZone> Parse(std::string_view file);
-  // One whose clocks have always gone by the same rule.
-  static std::optional<TimeZone> ByRule(std::string_view rule);
+  // A function that returns by how much the clocks of a zone are ahead of UTC at a given time.
+  using Offsets = std::function<std::chrono::seconds(std::chrono::sys_seconds)>;
+  explicit TimeZone(Offsets offsets) : offsets_(std::move(offsets)) {}
   static const TimeZone& Utc();
 
   // By how much the clocks of the zone are ahead of UTC.
@@ -27,16 +25,11 @@ class TimeZone {
   WallTime FromLocal(WallTime local) const { return local - OffsetAt(local - OffsetAt(local)); }
 
  private:
-  struct Period {
-    int64_t since;   // seconds since 1970
-    int64_t offset;  // seconds
-  };
-  int64_t first_offset_ = 0;          // before all periods
-  std::vector<Period> periods_;       // in order
-  std::optional<TimeZoneRule> rule_;  // after the last change that is listed
+  Offsets offsets_;
 };
 
-// Null when there is no zone of this name. A system without a database has what is built in.
+// Returns null if there is no zone of this name. The zones come from /usr/share/zoneinfo/tzdata.zi. Where that file is
+// missing, as in an empty container image, they come from the copy that the C++ library contains.
 const TimeZone* FindTimeZone(std::string_view name);
 
 }  // namespace kp
