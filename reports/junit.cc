@@ -1,6 +1,7 @@
 #include <cstdio>
 #include <initializer_list>
 
+#include "reference/api/codecs/utf8.h"
 #include "reference/base/strings.h"
 #include "reports/basis_line.h"
 #include "reports/changes.h"
@@ -10,45 +11,24 @@
 namespace kp::reports {
 namespace {
 
-// Length of the UTF-8 sequence that starts with this byte, 0 for a byte that starts none.
-size_t SequenceLength(unsigned char first) {
-  if (first < 0x80) return 1;
-  if (first >= 0xc2 && first < 0xe0) return 2;
-  if (first >= 0xe0 && first < 0xf0) return 3;
-  return first >= 0xf0 && first < 0xf5 ? 4 : 0;
-}
-
-// Overlong forms, surrogates, U+FFFE, U+FFFF and codes above U+10FFFF are no characters of XML.
-bool IsCharacter(std::string_view sequence) {
-  if (sequence.size() == 3)
-    return sequence >= "\xe0\xa0" && (sequence < "\xed\xa0" || sequence >= "\xee") && sequence < "\xef\xbf\xbe";
-  return sequence.size() < 3 || (sequence >= "\xf0\x90" && sequence < "\xf4\x90");
-}
-
 // XML 1.0 has no way to write most control characters, not even escaped; and bytes that are no
 // UTF-8 make readers refuse the file.
 std::string Xml(std::string_view text) {
   std::string out;
-  for (size_t i = 0; i < text.size();) {
-    const auto first = static_cast<unsigned char>(text[i]);
-    const size_t length = SequenceLength(first);
-    bool whole = length > 0 && i + length <= text.size();
-    for (size_t k = 1; whole && k < length; ++k) whole = (static_cast<unsigned char>(text[i + k]) & 0xc0) == 0x80;
-    if (!whole || !IsCharacter(text.substr(i, length)) || (first < 0x20 && first != '\n' && first != '\t')) {
-      out += "\xef\xbf\xbd";
-      i += whole ? length : 1;
-      continue;
-    }
-    switch (first) {
+  while (!text.empty()) {
+    const std::optional<char32_t> taken = api::TakeCharacter(text);
+    // A malformed sequence is replaced as a whole, with its continuation bytes.
+    while (!taken && !text.empty() && (text.front() & 0xc0) == 0x80) text.remove_prefix(1);
+    switch (const char32_t code = taken.value_or(api::kReplacementCharacter)) {
       case '&': out += "&amp;"; break;
       case '<': out += "&lt;"; break;
       case '>': out += "&gt;"; break;
       case '"': out += "&quot;"; break;
       case '\n': out += "&#10;"; break;
       case '\t': out += "&#9;"; break;
-      default: out += text.substr(i, length);
+      default:
+        api::AppendUtf8(out, code < 0x20 || code == 0xfffe || code == 0xffff ? api::kReplacementCharacter : code);
     }
-    i += length;
   }
   return out;
 }

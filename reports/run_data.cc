@@ -9,6 +9,7 @@
 #include "properties/history/lint.h"
 #include "reference/api/codecs/json.h"
 #include "reports/lanes.h"
+#include "reports/literal_text.h"
 #include "reports/rates.h"
 
 namespace kp::reports {
@@ -39,9 +40,8 @@ class Texts {
  private:
   api::Value Shortened(std::string_view text) const {
     if (text.size() <= longest_) return text;
-    size_t end = longest_;
-    while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) --end;  // between characters of UTF-8
-    return std::string(text.substr(0, end)) + "… (" + std::to_string(text.size()) + " bytes)";
+    return std::string(text.substr(0, CharacterStart(text, longest_))) + "… (" + std::to_string(text.size()) +
+           " bytes)";
   }
 
   size_t longest_;

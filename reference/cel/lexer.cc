@@ -8,8 +8,8 @@
 #include <limits>
 #include <optional>
 
+#include "reference/api/codecs/utf8.h"
 #include "reference/cel/source.h"
-#include "reference/cel/utf8.h"
 
 namespace kp::cel {
 namespace {
@@ -200,7 +200,7 @@ class Lexer {
     if (is_bytes) {
       text += static_cast<char>(code);
     } else {
-      text += ToUtf8(std::u32string(1, code));
+      api::AppendUtf8(text, code);
     }
     return true;
   }

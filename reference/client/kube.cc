@@ -46,22 +46,6 @@ class Query {
   std::string text_;
 };
 
-// What programs say at their end may be no text, and servers take nothing else. Go's encoders put U+FFFD in place of
-// each such byte, too.
-std::string ReplaceInvalidUtf8(std::string text) {
-  size_t bad = api::FirstInvalidUtf8(text);
-  if (bad == std::string::npos) return text;
-  std::string good;
-  std::string_view rest = text;
-  for (; bad != std::string_view::npos; bad = api::FirstInvalidUtf8(rest)) {
-    good += rest.substr(0, bad);
-    good += "\ufffd";
-    rest.remove_prefix(bad + 1);
-  }
-  good += rest;
-  return good;
-}
-
 std::string_view ContentTypeOf(PatchType type) {
   switch (type) {
     case PatchType::kJson: return "application/json-patch+json";
@@ -349,7 +333,8 @@ class HttpKubeClient : public KubeClient, public StreamingClient, public KeepsOp
 
   void Call(std::string method, const std::string& target, std::string_view content_type, std::string body,
             ObjectDone done, const WriteOptions& options = {}) {
-    body = ReplaceInvalidUtf8(std::move(body));
+    // A termination message may contain any bytes, but servers accept only UTF-8.
+    body = api::ReplaceInvalidUtf8(std::move(body));
     HttpClientRequest request =
         MakeRequest(std::move(method), target, content_type, "application/json", std::move(body));
     if (options.compact) request.headers.Add(api::kCompactHeader, "1");

@@ -28,8 +28,6 @@ struct WireField {
   std::string_view bytes;
 };
 
-bool IsUtf8(std::string_view text) { return FirstInvalidUtf8(text) == std::string_view::npos; }
-
 class Reader {
  public:
   explicit Reader(std::string_view bytes) : rest_(bytes) {}

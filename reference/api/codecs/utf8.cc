@@ -1,9 +1,13 @@
 #include "reference/api/codecs/utf8.h"
 
+#include <boost/locale/utf.hpp>
 #include <cstring>
+#include <iterator>
 
 namespace kp::api {
 namespace {
+
+using Utf8Traits = boost::locale::utf::utf_traits<char>;
 
 bool StartsWithEightAscii(std::string_view text) {
   uint64_t word = 0;
@@ -14,58 +18,43 @@ bool StartsWithEightAscii(std::string_view text) {
 
 }  // namespace
 
+std::optional<char32_t> TakeCharacter(std::string_view& text) {
+  const char* next = text.data();
+  const uint32_t code = Utf8Traits::decode(next, text.data() + text.size());
+  const bool is_valid = boost::locale::utf::is_valid_codepoint(code);
+  text.remove_prefix(is_valid ? static_cast<size_t>(next - text.data()) : 1);
+  return is_valid ? std::optional<char32_t>(code) : std::nullopt;
+}
+
 size_t FirstInvalidUtf8(std::string_view text) {
-  size_t at = 0;
-  auto byte = [&](size_t i) { return i < text.size() ? static_cast<unsigned char>(text[i]) : 0U; };
-  while (at < text.size()) {
-    uint32_t lead = byte(at);
-    if (lead < 0x80) {
-      at += StartsWithEightAscii(text.substr(at)) ? 8 : 1;
-      continue;
+  for (std::string_view rest = text; !rest.empty();) {
+    if (static_cast<unsigned char>(rest.front()) < 0x80) {
+      rest.remove_prefix(StartsWithEightAscii(rest) ? 8 : 1);
+    } else if (!TakeCharacter(rest)) {
+      return text.size() - rest.size() - 1;
     }
-    // Table 3-7 of the Unicode standard: only the second byte's range depends on the first.
-    size_t length = 0;
-    uint32_t low = 0x80;
-    uint32_t high = 0xbf;
-    if (lead >= 0xc2 && lead <= 0xdf) {
-      length = 2;
-    } else if (lead >= 0xe0 && lead <= 0xef) {
-      length = 3;
-      if (lead == 0xe0) low = 0xa0;
-      if (lead == 0xed) high = 0x9f;
-    } else if (lead >= 0xf0 && lead <= 0xf4) {
-      length = 4;
-      if (lead == 0xf0) low = 0x90;
-      if (lead == 0xf4) high = 0x8f;
-    } else {
-      return at;
-    }
-    if (byte(at + 1) < low || byte(at + 1) > high) return at;
-    for (size_t i = 2; i < length; ++i) {
-      if ((byte(at + i) & 0xc0) != 0x80) return at;
-    }
-    at += length;
   }
   return std::string_view::npos;
 }
 
-void AppendUtf8(std::string& out, uint32_t code) {
-  auto put = [&](uint32_t byte) { out += static_cast<char>(byte); };
-  if (code < 0x80) {
-    put(code);
-  } else if (code < 0x800) {
-    put(0xc0 | (code >> 6));
-    put(0x80 | (code & 0x3f));
-  } else if (code < 0x10000) {
-    put(0xe0 | (code >> 12));
-    put(0x80 | ((code >> 6) & 0x3f));
-    put(0x80 | (code & 0x3f));
-  } else {
-    put(0xf0 | (code >> 18));
-    put(0x80 | ((code >> 12) & 0x3f));
-    put(0x80 | ((code >> 6) & 0x3f));
-    put(0x80 | (code & 0x3f));
-  }
+std::u32string ToCharacters(std::string_view text) {
+  std::u32string characters;
+  characters.reserve(text.size());
+  while (!text.empty()) characters += TakeCharacter(text).value_or(kReplacementCharacter);
+  return characters;
+}
+
+std::string ReplaceInvalidUtf8(std::string text) {
+  if (IsUtf8(text)) return text;
+  return ToUtf8(ToCharacters(text));
+}
+
+void AppendUtf8(std::string& out, uint32_t code) { Utf8Traits::encode(code, std::back_inserter(out)); }
+
+std::string ToUtf8(std::u32string_view characters) {
+  std::string text;
+  for (const char32_t code : characters) AppendUtf8(text, code);
+  return text;
 }
 
 }  // namespace kp::api

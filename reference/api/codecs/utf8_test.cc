@@ -30,6 +30,11 @@ TEST(Utf8, LooksAtNothingBehindTheText) {
   EXPECT_EQ(FirstInvalidUtf8(std::string_view("a\xf0\x9f\x98\x80").substr(0, 4)), 1u);
 }
 
+TEST(Utf8, ReplacesEachInvalidByte) {
+  EXPECT_EQ(ReplaceInvalidUtf8("é\U0001f600"), "é\U0001f600");
+  EXPECT_EQ(ReplaceInvalidUtf8("é\xe1\x80z\xf0"), "é\ufffd\ufffdz\ufffd");
+}
+
 TEST(Utf8, WritesEachLength) {
   std::string text;
   for (uint32_t code : {0x7fU, 0x80U, 0x7ffU, 0x800U, 0xffffU, 0x10000U, 0x10ffffU}) AppendUtf8(text, code);

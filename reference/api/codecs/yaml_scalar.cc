@@ -155,11 +155,7 @@ Result<Value> FromBinary(std::string text) {
   std::erase_if(text, [](char c) { return c == '\n' || c == '\r'; });
   const std::optional<std::string> bytes = Base64Decode(text);
   if (!bytes) return Status(Code::kInvalidArgument, "!!binary value is not valid base64");
-  std::string valid;
-  std::string_view rest = *bytes;
-  for (size_t bad = 0; (bad = FirstInvalidUtf8(rest)) != std::string_view::npos; rest.remove_prefix(bad + 1))
-    valid.append(rest.substr(0, bad)).append("\xef\xbf\xbd");
-  return Value(valid.append(rest));
+  return Value(ReplaceInvalidUtf8(*bytes));
 }
 
 }  // namespace

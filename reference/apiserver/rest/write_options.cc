@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "reference/api/codecs/utf8.h"
 #include "reference/apiserver/rest/object_patch.h"
 
 namespace kp::apiserver {
@@ -15,20 +16,10 @@ namespace {
 
 constexpr size_t kMaxManagerBytes = 128;
 
-struct Character {
-  char32_t code = 0;
-  size_t bytes = 1;
-};
-
-// Of valid UTF-8, which a request's header or query is here; other bytes stand for themselves.
-Character CharacterAt(std::string_view text, size_t at) {
-  const auto first = static_cast<unsigned char>(text[at]);
-  if (first < 0xc0) return {first, 1};
-  const size_t bytes = first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-  if (at + bytes > text.size()) return {first, 1};
-  char32_t code = first & (0x7fU >> bytes);
-  for (size_t i = 1; i < bytes; ++i) code = code << 6 | (static_cast<unsigned char>(text[at + i]) & 0x3fU);
-  return {code, bytes};
+// A byte that is not UTF-8 stands for itself.
+char32_t TakeCharacterOrByte(std::string_view& text) {
+  const auto first = static_cast<unsigned char>(text.front());
+  return api::TakeCharacter(text).value_or(first);
 }
 
 // As Go's unicode.IsPrint, but for code points that nobody has assigned.
@@ -42,16 +33,15 @@ bool IsPrintable(char32_t code) {
 
 void CheckManager(std::string_view manager, api::FieldCauses& causes) {
   if (manager.size() > kMaxManagerBytes) causes.push_back(api::TooLongCause("fieldManager", kMaxManagerBytes));
-  for (size_t at = 0; at < manager.size();) {
-    const Character character = CharacterAt(manager, at);
-    if (!IsPrintable(character.code)) {
-      char code[16];
-      std::snprintf(code, sizeof code, "U+%04X", static_cast<unsigned>(character.code));
-      causes.push_back(
-          api::InvalidCause("fieldManager", Value(manager),
-                            std::string("invalid character ") + code + " (at position " + std::to_string(at) + ")"));
-    }
-    at += character.bytes;
+  for (std::string_view rest = manager; !rest.empty();) {
+    const size_t at = manager.size() - rest.size();
+    const char32_t character = TakeCharacterOrByte(rest);
+    if (IsPrintable(character)) continue;
+    char code[16];
+    std::snprintf(code, sizeof code, "U+%04X", static_cast<unsigned>(character));
+    causes.push_back(
+        api::InvalidCause("fieldManager", Value(manager),
+                          std::string("invalid character ") + code + " (at position " + std::to_string(at) + ")"));
   }
 }
 
@@ -96,13 +86,12 @@ std::string ManagerOf(const Call& call) {
   const auto is_plain = [](char c) { return c >= ' ' && c <= '~'; };
   if (std::ranges::all_of(name, is_plain)) return std::string(name.substr(0, kMaxManagerBytes));
   std::string manager;
-  for (size_t at = 0; at < name.size();) {
-    const Character character = CharacterAt(name, at);
-    if (IsPrintable(character.code)) {
-      if (manager.size() + character.bytes > kMaxManagerBytes) break;
-      manager.append(name.substr(at, character.bytes));
-    }
-    at += character.bytes;
+  for (std::string_view rest = name; !rest.empty();) {
+    const std::string_view before = rest;
+    if (!IsPrintable(TakeCharacterOrByte(rest))) continue;
+    const std::string_view character = before.substr(0, before.size() - rest.size());
+    if (manager.size() + character.size() > kMaxManagerBytes) break;
+    manager += character;
   }
   return manager;
 }

@@ -5,9 +5,9 @@
 #include <cmath>
 #include <limits>
 
+#include "reference/api/codecs/utf8.h"
 #include "reference/base/strings.h"
 #include "reference/cel/functions.h"
-#include "reference/cel/utf8.h"
 
 namespace kp::cel {
 namespace {
@@ -71,8 +71,8 @@ Value BoolOfText(Arguments a) {
 
 Value TextOf(Arguments a) { return Value::String(a[0].ToString()); }
 Value TextOfBytes(Arguments a) {
-  return IsUtf8(a[0].text()) ? Value::String(a[0].text())
-                             : Value::Error("invalid UTF-8 in bytes, cannot convert to string");
+  return api::IsUtf8(a[0].text()) ? Value::String(a[0].text())
+                                  : Value::Error("invalid UTF-8 in bytes, cannot convert to string");
 }
 
 Value TypeOf(Arguments a) { return Value::TypeNamed(a[0].TypeName()); }

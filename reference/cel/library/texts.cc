@@ -2,10 +2,10 @@
 // Source: github.com/google/cel-go, ext/strings.go, version 2, which Kubernetes has.
 #include <algorithm>
 
+#include "reference/api/codecs/utf8.h"
 #include "reference/base/strings.h"
 #include "reference/cel/functions.h"
 #include "reference/cel/source.h"
-#include "reference/cel/utf8.h"
 
 namespace kp::cel {
 
@@ -13,6 +13,8 @@ Value FormatText(Arguments a);  // text_format.cc
 
 namespace {
 
+using api::ToCharacters;
+using api::ToUtf8;
 using Characters = std::u32string;
 
 Value OutOfRange(int64_t index) { return Value::Error("index out of range: " + std::to_string(index)); }
