@@ -32,10 +32,6 @@ std::string ReasonIn(const std::string& complaint) {
   return (code.empty() ? "" : ": " + code) + (says_more ? ": " + message : "");
 }
 
-bool HasPort(const Url& url) {
-  return url.host.find(':', url.host.rfind(']') + 1) != std::string::npos;  // npos + 1 is 0
-}
-
 bool Reads(const RegistryRequest& request) { return request.method == "GET" || request.method == "HEAD"; }
 
 std::vector<std::string> ScopesFor(const Challenge& challenge, const std::string& own) {
@@ -105,12 +101,11 @@ void Fetcher::Begin() {
 }
 
 transport::HttpClientOptions Fetcher::ClientOptionsFor(const Url& url) const {
-  const bool has_port = HasPort(url);
   transport::HttpClientOptions options;
-  options.endpoints = {has_port ? url.host : url.host + (url.secure ? ":443" : ":80")};
+  options.endpoints = {url.Address()};
   options.http2 = url.secure;
   options.dial_timeout = options_.dial_timeout;
-  if (!has_port) options.tls.server_name = url.host;  // the request names the host without a port, too
+  if (!url.HasPort()) options.tls.server_name = url.host;  // the request names the host without a port, too
   if (url.secure) {
     options.tls.mode = transport::TlsOptions::Mode::kTls;
     options.tls.ca_pem = options_.ca_pem;
@@ -241,7 +236,7 @@ void Fetcher::OnAnswer(const Status& ended) {
 // doWithTransportRetries.
 void Fetcher::OnLoss(const Status& ended) {
   const bool cannot_connect = !was_answered_ && ended.message().starts_with("dial ");
-  if (cannot_connect && options_.tries_port_443 && on_registry_ && !request_.url.secure && !HasPort(request_.url)) {
+  if (cannot_connect && options_.tries_port_443 && on_registry_ && !request_.url.secure && !request_.url.HasPort()) {
     port_80_failure_ = ended.message();
     local_tls_ = true;
     return Begin();

@@ -42,4 +42,8 @@ Result<Url> Url::Resolve(std::string_view location) const {
   return url;
 }
 
+bool Url::HasPort() const { return host.find(':', host.rfind(']') + 1) != std::string::npos; }  // npos + 1 is 0
+
+std::string Url::Address() const { return HasPort() ? host : host + (secure ? ":443" : ":80"); }
+
 }  // namespace kp::containers

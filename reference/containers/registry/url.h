@@ -1,4 +1,4 @@
-// Where a registry's documents are.
+// The URLs of HTTP requests that follow redirects: those of image pulls and of probes.
 #pragma once
 
 #include <string>
@@ -16,6 +16,10 @@ struct Url {
   static Result<Url> Parse(std::string_view text);
   // What the `location` of an answer from here means (RFC 3986, 5.2).
   Result<Url> Resolve(std::string_view location) const;
+
+  bool HasPort() const;
+  // Returns "HOST:PORT", with the default port of the scheme if the URL has none.
+  std::string Address() const;
 };
 
 }  // namespace kp::containers

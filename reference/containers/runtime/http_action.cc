@@ -1,12 +1,12 @@
 #include "reference/containers/runtime/http_action.h"
 
-#include <algorithm>
 #include <memory>
 #include <utility>
 
 #include "reference/base/kubernetes_version.h"
 #include "reference/base/strings.h"
 #include "reference/containers/network/dial_words.h"
+#include "reference/containers/registry/url.h"
 
 namespace kp::containers {
 namespace {
@@ -16,60 +16,22 @@ using transport::HttpResponse;
 
 constexpr int kMostRequests = 10;
 
-struct Page {
-  std::string scheme;  // "http", "https"; others are asked by nobody here
-  std::string host;    // without the port
-  std::string port;
-  std::string target;
-};
-
-// "host:8080/path?query", behind a scheme.
-Page PageAt(std::string_view scheme, std::string_view rest) {
-  const size_t end = std::min(rest.find_first_of("/?"), rest.size());
-  const std::string_view authority = rest.substr(0, end);
-  const size_t colon = authority.rfind(':');
-  const bool has_port = colon != std::string_view::npos && authority.find(']', colon) == std::string_view::npos;
-  Page page;
-  page.scheme = scheme;
-  page.host = has_port ? authority.substr(0, colon) : authority;
-  page.port = has_port ? std::string(authority.substr(colon + 1)) : scheme == "https" ? "443" : "80";
-  page.target = (rest.substr(end).starts_with('/') ? "" : "/") + std::string(rest.substr(end));
-  return page;
-}
-
-// Where a Location leads from the page that gave it (RFC 3986, 5.2).
-Page Resolve(const Page& from, std::string_view location) {
-  location = location.substr(0, location.find('#'));
-  const size_t scheme = location.find("://");
-  if (scheme < location.find_first_of("/?"))
-    return PageAt(Lower(location.substr(0, scheme)), location.substr(scheme + 3));
-  if (ConsumePrefix(location, "//")) return PageAt(from.scheme, location);
-  Page page = from;
-  const std::string_view path = std::string_view(from.target).substr(0, from.target.find('?'));
-  if (location.starts_with('/')) {
-    page.target = location;
-  } else if (location.starts_with('?')) {
-    page.target = std::string(path) + std::string(location);
-  } else {
-    std::string folder(path.substr(0, path.rfind('/') + 1));
-    while (ConsumePrefix(location, "../"))
-      folder.resize(folder.size() > 1 ? folder.rfind('/', folder.size() - 2) + 1 : 1);
-    page.target = folder + std::string(location);
-  }
-  return page;
+std::string HostWithoutPort(const Url& url) {
+  return url.HasPort() ? url.host.substr(0, url.host.rfind(':')) : url.host;
 }
 
 bool IsRedirect(int status) {
   return status == 301 || status == 302 || status == 303 || status == 307 || status == 308;
 }
 
-Page FirstPage(const HttpAction& action) {
+Url FirstPage(const HttpAction& action) {
   const Value& get = action.get;
   const std::string path = get["path"].str();
   std::string host = get["host"].empty() ? action.pod_address : get["host"].str();
   if (host.find(':') != std::string::npos) host = "[" + host + "]";
-  return {get["scheme"].AsString() == "HTTPS" ? "https" : "http", host, std::to_string(get["port"].AsInt()),
-          path.starts_with("/") ? path : "/" + path};
+  return {.secure = get["scheme"].AsString() == "HTTPS",
+          .host = host + ":" + std::to_string(get["port"].AsInt()),
+          .target = path.starts_with("/") ? path : "/" + path};
 }
 
 // Keeps itself until its answer is there.
@@ -78,7 +40,6 @@ class Visitor : public std::enable_shared_from_this<Visitor> {
   Visitor(runtime::Env& env, InNetwork inside, const HttpAction& action, Completion<Result<HttpResponse>> done)
       : env_(env),
         inside_(std::move(inside)),
-        first_host_(FirstPage(action).host),
         page_(FirstPage(action)),
         deadline_(env.Now() + action.limit),
         done_(std::move(done)) {
@@ -98,10 +59,10 @@ class Visitor : public std::enable_shared_from_this<Visitor> {
     const Duration left = deadline_ - env_.Now();
     if (left <= Duration(0)) return Fail(Status(Code::kDeadlineExceeded, "no answer in time"));
     transport::HttpClientOptions options;
-    options.endpoints = {page_.host + ":" + page_.port};
+    options.endpoints = {page_.Address()};
     options.http2 = false;
     options.dial_timeout = left;
-    if (page_.scheme == "https") {
+    if (page_.secure) {
       options.tls.mode = transport::TlsOptions::Mode::kTls;
       options.tls.insecure = true;
     }
@@ -124,7 +85,7 @@ class Visitor : public std::enable_shared_from_this<Visitor> {
   // As Go's client does.
   void Fail(const Status& why) {
     const bool late = why.code() == Code::kDeadlineExceeded;
-    const std::string url = page_.scheme + "://" + page_.host + ":" + page_.port + page_.target;
+    const std::string url = (page_.secure ? "https://" : "http://") + page_.Address() + page_.target;
     done_(Status(why.code(), "Get " + Quote(url) + ": " +
                                  (late ? "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
                                        : DialWords(why))));
@@ -136,22 +97,20 @@ class Visitor : public std::enable_shared_from_this<Visitor> {
     if (!answer.ok()) return Fail(answer.status());
     const std::string location(IsRedirect(answer->status) ? answer->headers.Get("location") : "");
     if (location.empty()) return done_(answer);
-    Page next = Resolve(page_, location);
-    const bool known = next.scheme == "http" || next.scheme == "https";
-    if (!known || next.host != first_host_) return done_(answer);
+    Result<Url> next = page_.Resolve(location);
+    if (!next.ok() || HostWithoutPort(*next) != HostWithoutPort(page_)) return done_(answer);
     if (requests_ == kMostRequests) {
       return done_(Status(Code::kUnavailable, "Get " + Quote(location) + ": stopped after 10 redirects"));
     }
     // The host that a header names is of the first address alone.
     if (location.find("://") != std::string::npos) headers_.Remove("host");
-    page_ = std::move(next);
+    page_ = std::move(*next);
     env_.Post([self = shared_from_this()] { self->Ask(); });
   }
 
   runtime::Env& env_;
   const InNetwork inside_;
-  const std::string first_host_;
-  Page page_;
+  Url page_;
   const Time deadline_;
   const Completion<Result<HttpResponse>> done_;
   transport::Headers headers_;
