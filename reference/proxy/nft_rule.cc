@@ -37,6 +37,12 @@ void NftRule::Close() {
 
 void NftRule::Register(int attribute, int reg) { batch_.Number(attribute, NumberOf(reg)); }
 
+void NftRule::Data(int attribute, const std::string& value) {
+  batch_.Open(attribute);
+  batch_.Bytes(NFTA_DATA_VALUE, value);
+  batch_.Close();
+}
+
 void NftRule::Load(uint32_t base, uint32_t offset, uint32_t size, int to) {
   Open("payload");
   Register(NFTA_PAYLOAD_DREG, to);
@@ -92,17 +98,18 @@ NftRule& NftRule::Draw(int to, uint32_t below) {
   return *this;
 }
 
-NftRule& NftRule::Mix(int reg, uint32_t mask, uint32_t flip) {
+void NftRule::Bitwise(int reg, const std::string& mask, const std::string& flip) {
   Open("bitwise");
   Register(NFTA_BITWISE_SREG, reg);
   Register(NFTA_BITWISE_DREG, reg);
-  batch_.Number(NFTA_BITWISE_LEN, sizeof mask);
-  for (const auto& [attribute, operand] : {std::pair(NFTA_BITWISE_MASK, mask), std::pair(NFTA_BITWISE_XOR, flip)}) {
-    batch_.Open(attribute);
-    batch_.Bytes(NFTA_DATA_VALUE, NftKey().Number(operand).bytes());
-    batch_.Close();
-  }
+  batch_.Number(NFTA_BITWISE_LEN, static_cast<uint32_t>(mask.size()));
+  Data(NFTA_BITWISE_MASK, mask);
+  Data(NFTA_BITWISE_XOR, flip);
   Close();
+}
+
+NftRule& NftRule::Mix(int reg, uint32_t mask, uint32_t flip) {
+  Bitwise(reg, NftKey().Number(mask).bytes(), NftKey().Number(flip).bytes());
   return *this;
 }
 
@@ -110,9 +117,7 @@ void NftRule::Compare(int reg, uint32_t operation, const std::string& with) {
   Open("cmp");
   Register(NFTA_CMP_SREG, reg);
   batch_.Number(NFTA_CMP_OP, operation);
-  batch_.Open(NFTA_CMP_DATA);
-  batch_.Bytes(NFTA_DATA_VALUE, with);
-  batch_.Close();
+  Data(NFTA_CMP_DATA, with);
   Close();
 }
 
@@ -140,11 +145,8 @@ NftRule& NftRule::Within(int reg, const std::string& first, const std::string& l
   Open("range");
   Register(NFTA_RANGE_SREG, reg);
   batch_.Number(NFTA_RANGE_OP, NFT_RANGE_EQ);
-  for (const auto& [attribute, bound] : {std::pair(NFTA_RANGE_FROM_DATA, first), std::pair(NFTA_RANGE_TO_DATA, last)}) {
-    batch_.Open(attribute);
-    batch_.Bytes(NFTA_DATA_VALUE, bound);
-    batch_.Close();
-  }
+  Data(NFTA_RANGE_FROM_DATA, first);
+  Data(NFTA_RANGE_TO_DATA, last);
   Close();
   return *this;
 }

@@ -58,19 +58,27 @@ class NftRule {
   void Drop() { Verdict(0); }    // NF_DROP
   void Accept() { Verdict(1); }  // NF_ACCEPT
 
- private:
-  bool is_ipv6() const { return batch_.family() == NftBatch::kIpv6; }
+ protected:
+  // These write single expressions, for classes that add further matches and actions. The attributes between Open and
+  // Close, which are written to `batch_`, belong to the expression `name`.
   void Open(const char* name);
   void Close();
   void Register(int attribute, int reg);
+  void Data(int attribute, const std::string& value);
   void Load(uint32_t base, uint32_t offset, uint32_t size, int to);
+  // `attribute` is NFTA_META_DREG to load the register, or NFTA_META_SREG to store it.
   void Meta(int attribute, int reg, uint32_t key);
+  // The same as Mix for operands of any length. Both must have the same length.
+  void Bitwise(int reg, const std::string& mask, const std::string& flip);
   void Compare(int reg, uint32_t operation, const std::string& with);
+
+  NftBatch& batch_;
+
+ private:
+  bool is_ipv6() const { return batch_.family() == NftBatch::kIpv6; }
   void Verdict(uint32_t code);
   void Lookup(const std::string& set, int key, int to, bool absent);
   void Change(const std::string& map, uint32_t operation, int key, int value, int seconds);
-
-  NftBatch& batch_;
 };
 
 }  // namespace kp::proxy

@@ -15,7 +15,8 @@
 #include "chaos/agent/host/socket_owners.h"
 #include "reference/containers/kernel/netlink_socket.h"
 #include "reference/containers/network/network_visit.h"
-#include "reference/proxy/nft_batch.h"
+#include "reference/proxy/nft_parts.h"
+#include "reference/proxy/nft_rule.h"
 
 namespace kp::chaos {
 
@@ -42,34 +43,18 @@ std::string PortBytes(int port) { return NftKey().Port(static_cast<uint16_t>(por
 // Some kernels have only the iptables way.
 enum class QueueBy : unsigned char { kExpression, kIptablesTarget, kNothing };
 
-// One rule, expression by expression. It uses a register, which holds up to 16 bytes.
-class Rule {
+// A rule with the matches and actions of faults. They all use the first register, which holds up to 16 bytes.
+class Rule : public proxy::NftRule {
  public:
-  Rule(NftBatch& batch, const std::string& table, const std::string& chain) : batch_(batch) {
-    batch_.Begin(NFT_MSG_NEWRULE, NLM_F_CREATE | NLM_F_APPEND);
-    batch_.Text(NFTA_RULE_TABLE, table);
-    batch_.Text(NFTA_RULE_CHAIN, chain);
-    batch_.Open(NFTA_RULE_EXPRESSIONS);
-  }
-  ~Rule() { batch_.Close(); }
-  Rule(const Rule&) = delete;
-  Rule& operator=(const Rule&) = delete;
+  using NftRule::NftRule;
 
   Rule& MetaIs(uint32_t key, const std::string& value) {
-    Open("meta");
-    batch_.Number(NFTA_META_KEY, key);
-    batch_.Number(NFTA_META_DREG, NFT_REG_1);
-    Close();
+    Meta(NFTA_META_DREG, 0, key);
     return Is(NFT_CMP_EQ, value);
   }
   Rule& PayloadIs(uint32_t base, uint32_t offset, const std::string& value, const std::string& mask = "") {
-    Open("payload");
-    batch_.Number(NFTA_PAYLOAD_DREG, NFT_REG_1);
-    batch_.Number(NFTA_PAYLOAD_BASE, base);
-    batch_.Number(NFTA_PAYLOAD_OFFSET, offset);
-    batch_.Number(NFTA_PAYLOAD_LEN, static_cast<uint32_t>(value.size()));
-    Close();
-    if (!mask.empty()) Mask(mask);
+    Load(base, offset, static_cast<uint32_t>(value.size()), 0);
+    if (!mask.empty()) Bitwise(0, mask, std::string(mask.size(), '\0'));
     return Is(NFT_CMP_EQ, value);
   }
   Rule& Matches(const PacketMatch& match) {
@@ -86,11 +71,11 @@ class Rule {
     if (match.is_first) PayloadIs(kTransport, kTcpFlags, "\x02", "\x12");  // SYN without ACK
     if (match.mark != 0) MetaIs(NFT_META_MARK, NumberBytes(match.mark));
     if (!match.of_agent) return *this;
-    LoadConntrack(NFT_CT_MARK).Mask(NumberBytes(kAgentConnection));
+    LoadConntrack(NFT_CT_MARK).Mix(0, kAgentConnection, 0);
     return Is(NFT_CMP_EQ, NumberBytes(kAgentConnection));
   }
   void MarkAsAgentConnection() {
-    LoadConntrack(NFT_CT_MARK).Mask(NumberBytes(~kAgentConnection), NumberBytes(kAgentConnection));
+    LoadConntrack(NFT_CT_MARK).Mix(0, ~kAgentConnection, kAgentConnection);
     Open("ct");
     batch_.Number(NFTA_CT_KEY, NFT_CT_MARK);
     batch_.Number(NFTA_CT_SREG, NFT_REG_1);
@@ -98,11 +83,7 @@ class Rule {
   }
   Rule& OneIn(double share) {
     if (share >= 1) return *this;
-    Open("numgen");
-    batch_.Number(NFTA_NG_DREG, NFT_REG_1);
-    batch_.Number(NFTA_NG_MODULUS, kOf);
-    batch_.Number(NFTA_NG_TYPE, NFT_NG_RANDOM);
-    Close();
+    Draw(0, kOf);
     // Numbers are compared as bytes: the first one has to count most.
     Open("byteorder");
     batch_.Number(NFTA_BYTEORDER_SREG, NFT_REG_1);
@@ -119,11 +100,6 @@ class Rule {
     batch_.Text(NFTA_OBJREF_IMM_NAME, name);
     Close();
     return *this;
-  }
-  void Reset() {
-    Open("reject");
-    batch_.Number(NFTA_REJECT_TYPE, NFT_REJECT_TCP_RST);
-    Close();
   }
   // Packets pass while nobody has the queue, except for kUnboundQueue.
   void HandTo(int queue, QueueBy by) {
@@ -152,30 +128,10 @@ class Rule {
     batch_.Number(NFTA_REDIR_REG_PROTO_MIN, NFT_REG_1);
     Close();
   }
-  void Drop() { Decide(0); }
-  void Accept() { Decide(1); }
 
  private:
-  void Open(const char* name) {
-    batch_.Open(NFTA_LIST_ELEM);
-    batch_.Text(NFTA_EXPR_NAME, name);
-    batch_.Open(NFTA_EXPR_DATA);
-  }
-  void Close() {
-    batch_.Close();
-    batch_.Close();
-  }
-  void Data(int attribute, const std::string& value) {
-    batch_.Open(attribute);
-    batch_.Bytes(NFTA_DATA_VALUE, value);
-    batch_.Close();
-  }
   Rule& Is(uint32_t operation, const std::string& value) {
-    Open("cmp");
-    batch_.Number(NFTA_CMP_SREG, NFT_REG_1);
-    batch_.Number(NFTA_CMP_OP, operation);
-    Data(NFTA_CMP_DATA, value);
-    Close();
+    Compare(0, operation, value);
     return *this;
   }
   Rule& LoadConntrack(uint32_t key) {
@@ -186,41 +142,7 @@ class Rule {
     Close();
     return *this;
   }
-  void Mask(const std::string& mask, std::string flipped = "") {
-    flipped.resize(mask.size());
-    Open("bitwise");
-    batch_.Number(NFTA_BITWISE_SREG, NFT_REG_1);
-    batch_.Number(NFTA_BITWISE_DREG, NFT_REG_1);
-    batch_.Number(NFTA_BITWISE_LEN, static_cast<uint32_t>(mask.size()));
-    Data(NFTA_BITWISE_MASK, mask);
-    Data(NFTA_BITWISE_XOR, flipped);
-    Close();
-  }
-  void Decide(uint32_t verdict) {  // NF_DROP, NF_ACCEPT
-    Open("immediate");
-    batch_.Number(NFTA_IMMEDIATE_DREG, NFT_REG_VERDICT);
-    batch_.Open(NFTA_IMMEDIATE_DATA);
-    batch_.Open(NFTA_DATA_VERDICT);
-    batch_.Number(NFTA_VERDICT_CODE, verdict);
-    batch_.Close();
-    batch_.Close();
-    Close();
-  }
-
-  NftBatch& batch_;
 };
-
-void MakeChain(NftBatch& batch, const std::string& table, const char* name, const char* type, uint32_t hook,
-               int priority) {
-  batch.Begin(NFT_MSG_NEWCHAIN, NLM_F_CREATE);
-  batch.Text(NFTA_CHAIN_TABLE, table);
-  batch.Text(NFTA_CHAIN_NAME, name);
-  batch.Text(NFTA_CHAIN_TYPE, type);
-  batch.Open(NFTA_CHAIN_HOOK);
-  batch.Number(NFTA_HOOK_HOOKNUM, hook);
-  batch.Number(NFTA_HOOK_PRIORITY, static_cast<uint32_t>(priority));
-  batch.Close();
-}
 
 using Peers = std::vector<Peer>;
 
@@ -255,7 +177,7 @@ std::string Filters(const std::string& table, const PacketFault& fault, const Pe
     if (selected.empty()) continue;
     const auto number = static_cast<uint32_t>(hook);
     const char* chain = kChains[number];
-    MakeChain(batch, table, chain, "filter", number, 0);  // after a Service's address has become an endpoint's
+    proxy::MakeChain(batch, table, {chain, "filter", number, 0});  // after a Service's address has become an endpoint's
     std::vector<PacketMatch> spared = SparedAt(hook, fault);
     if (hook != Hook::kForward) spared.insert(spared.end(), agent.begin(), agent.end());
     for (const PacketMatch& match : spared) Rule(batch, table, chain).Matches(match).Accept();
@@ -295,7 +217,7 @@ std::string OthersCounters(const std::string& table, PacketFault fault, const Pe
   if (fault.direction == Direction::kOut) fault.direction = Direction::kBoth;
   NftBatch batch(NftBatch::kBothVersions);
   for (const auto& [hook, chain] : {std::pair(Hook::kInput, "others-in"), std::pair(Hook::kOutput, "others-out")}) {
-    MakeChain(batch, table, chain, "filter", static_cast<uint32_t>(hook), -1);
+    proxy::MakeChain(batch, table, {chain, "filter", static_cast<uint32_t>(hook), -1});
     for (const PacketMatch& match : SparedAt(hook, fault)) Rule(batch, table, chain).Matches(match).Accept();
     Rule(batch, table, chain).Matches({.protocol = kIcmpV6}).Accept();  // the kernel's own neighbour discovery
     for (const NodeSource& source : fault.own_node) SkipOwnNode(batch, table, chain, hook, source);
@@ -320,7 +242,7 @@ std::string Redirects(const std::string& table, const PacketFault& fault, const 
   // Conntrack takes a connection that it has not seen before for a new one, and the proxy would reset it.
   const PacketMatch to_port = {.leaves = leaves, .protocol = kTcp, .destination_port = fault.port, .is_first = true};
   NftBatch batch(NftBatch::kBothVersions);
-  MakeChain(batch, table, kChains[hook], "nat", hook, leaves ? kOtherNat - 1 : kOtherNat + 1);
+  proxy::MakeChain(batch, table, {kChains[hook], "nat", hook, leaves ? kOtherNat - 1 : kOtherNat + 1});
   if (leaves) {
     Rule(batch, table, output).Matches({.out_link = "lo"}).Accept();
     Rule(batch, table, output).Matches({.mark = kOwnMark}).Accept();
@@ -329,7 +251,7 @@ std::string Redirects(const std::string& table, const PacketFault& fault, const 
     Rule(batch, table, kChains[hook]).Matches({.in_link = "lo"}).Accept();
   }
   if (!leaves && fault.mesh) {
-    MakeChain(batch, table, output, "nat", kOutputHook, kOtherNat + 1);
+    proxy::MakeChain(batch, table, {output, "nat", kOutputHook, kOtherNat + 1});
     Rule(batch, table, output)
         .Matches({.out_link = "lo"})
         .MetaIs(NFT_META_SKUID, NumberBytes(fault.mesh->user))
@@ -377,7 +299,7 @@ std::string TableOf(const std::string& name, const PacketFault& fault) {
     for (const bool leaves : {false, true}) MakeLimit(batch, name, LimitOf(leaves), fault.bytes_a_second);
   }
   if (fault.of_a_node()) {
-    MakeChain(batch, name, kAgentChain, "filter", static_cast<uint32_t>(Hook::kOutput), -1);
+    proxy::MakeChain(batch, name, {kAgentChain, "filter", static_cast<uint32_t>(Hook::kOutput), -1});
     Rule(batch, name, kAgentChain).MetaIs(NFT_META_SKGID, NumberBytes(kSparedGroup)).MarkAsAgentConnection();
   }
   return batch.Finish();
