@@ -26,12 +26,15 @@ std::optional<char32_t> TakeCharacter(std::string_view& text) {
   return is_valid ? std::optional<char32_t>(code) : std::nullopt;
 }
 
+// This runs for every string of a protobuf message, and would take twice as long with TakeCharacter.
 size_t FirstInvalidUtf8(std::string_view text) {
-  for (std::string_view rest = text; !rest.empty();) {
-    if (static_cast<unsigned char>(rest.front()) < 0x80) {
-      rest.remove_prefix(StartsWithEightAscii(rest) ? 8 : 1);
-    } else if (!TakeCharacter(rest)) {
-      return text.size() - rest.size() - 1;
+  const char* const end = text.data() + text.size();
+  for (const char* next = text.data(); next != end;) {
+    const char* const start = next;
+    if (static_cast<unsigned char>(*next) < 0x80) {
+      next += StartsWithEightAscii({next, end}) ? 8 : 1;
+    } else if (!boost::locale::utf::is_valid_codepoint(Utf8Traits::decode(next, end))) {
+      return static_cast<size_t>(start - text.data());
     }
   }
   return std::string_view::npos;
