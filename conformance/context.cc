@@ -9,7 +9,7 @@
 #include "conformance/guest/reaction_times.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/recording_watcher.h"
-#include "conformance/test_image.h"
+#include "conformance/test_settings.h"
 #include "fixtures/backends/cluster/await.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -29,6 +29,11 @@ constexpr Duration kCallBudget = 60s;
 constexpr Duration kFarewell = 10s;  // to a server that may be away
 constexpr Duration kRetryPause = 200ms;
 constexpr std::string_view kTokenKey = "kubeproof.test/call";
+
+std::vector<const Context*>& LiveContexts() {
+  static auto* const contexts = new std::vector<const Context*>;
+  return *contexts;
+}
 
 std::string NameOf(const Value& object) { return object.At({"metadata", "name"}).str(); }
 
@@ -64,10 +69,28 @@ struct Context::Chore {
   runtime::Timer timer;
 };
 
-Context::Context(fixtures::Cluster& cluster, std::string id, uint64_t seed)
-    : cluster_(cluster), id_(std::move(id)), random_(Random(seed).Fork("test/" + id_)), started_(cluster.env().Now()) {}
+Context::Context(fixtures::Cluster& cluster, std::string id, uint64_t seed, const TestSettings& settings)
+    : cluster_(cluster),
+      id_(std::move(id)),
+      random_(Random(seed).Fork("test/" + id_)),
+      started_(cluster.env().Now()),
+      settings_(std::make_unique<TestSettings>(settings)),
+      mark_(settings_->mark) {
+  LiveContexts().push_back(this);
+}
 
-Context::~Context() { CleanUp(); }
+Context::Context(fixtures::Cluster& cluster, std::string id, uint64_t seed)
+    : Context(cluster, std::move(id), seed, {}) {}
+
+Context::~Context() {
+  CleanUp();
+  std::erase(LiveContexts(), this);
+}
+
+const TestSettings& RunningTestSettings() {
+  static const auto* const defaults = new TestSettings;
+  return LiveContexts().empty() ? *defaults : LiveContexts().back()->settings();
+}
 
 const std::string& Context::ns() {
   if (!ns_.empty()) return ns_;
@@ -84,7 +107,9 @@ const std::string& Context::ns() {
   Eventually("the namespace has its default ServiceAccount", [&] {
     return GetAt({client::kServiceAccounts, ns_, "default", ""}).ok();
   });
-  if (!TestImageLogin().empty()) GiveImageLogin(*this);
+  if (!settings_->image.login.empty()) {
+    Must(Create(client::kSecrets, settings_->image.PullSecret()), "create the pull secret for the test image");
+  }
   return ns_;
 }
 

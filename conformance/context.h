@@ -29,6 +29,7 @@
 namespace kp::conformance {
 
 class PodWrites;
+struct TestSettings;              // conformance/test_settings.h
 enum class PodAspect : unsigned;  // conformance/guest/pod_aspect.h
 
 // On what tests make in clusters that others use: the run's mark.
@@ -94,6 +95,8 @@ class Context {
  public:
   using ApiResult = api::ApiResult<api::Value>;
 
+  Context(fixtures::Cluster& cluster, std::string id, uint64_t seed, const TestSettings& settings);
+  // With the default settings, which are those for a cluster that only this test uses.
   Context(fixtures::Cluster& cluster, std::string id, uint64_t seed);
   // A part of the parent's test, which runs beside other parts on a FiberCluster (fibers.h). It shares the
   // namespace if the parent has one. Faults continue while it waits, and end only when the wait would fail.
@@ -103,11 +106,12 @@ class Context {
   Context& operator=(const Context&) = delete;
 
   fixtures::Cluster& cluster() { return cluster_; }
+  const TestSettings& settings() const { return *settings_; }
   // A namespace of this test's own, made at first use (its default ServiceAccount awaited), deleted at the end.
   const std::string& ns();
   bool HasNamespace() const { return !ns_.empty(); }
   void UseOwnNamespace() { ns_.clear(); }  // for a part
-  // A name that no other test uses, for cluster-scoped objects: "<stem>-<random>", after the mark of KeepToOwn.
+  // A name that no other test uses, for cluster-scoped objects: "<stem>-<random>", after the mark of the run.
   std::string UniqueName(std::string_view stem);
   Random& random() { return random_; }
 
@@ -215,19 +219,12 @@ class Context {
   void AllowOtherWording() { wording_ = Wording::kAny; }
   const std::vector<std::string>& news() const { return news_; }
 
-  // For a cluster that others use: names begin with `mark`, and what is in no namespace has it as a label, so that what
-  // a test leaves behind is found. A test that would change anything else is not applicable, unless the cluster permits
-  // "disruption". `labels` are for its namespaces, where a policy wants some.
-  void KeepToOwn(std::string mark, api::Value labels = api::Value::EmptyObject()) {
-    mark_ = std::move(mark);
-    labels_ = std::move(labels);
-  }
   // On a user's cluster, the pods and pod templates that a test writes get the fields that policies ask for (see
   // guest/pod_fit.h). From this call on, they do not get those of `aspect`.
   void LeaveAlone(PodAspect aspect);
   // Ends the test where others keep it from its work; for answers to calls that went past the ones above.
   void CheckRefusal(const api::ApiStatus& refusal);
-  // Empty unless KeepToOwn was given a mark.
+  // Empty unless the settings have a mark.
   const std::vector<Creation>& creations() const { return creations_; }
 
   const std::vector<Write>& writes() const { return writes_; }
@@ -284,8 +281,8 @@ class Context {
   std::string id_;
   Random random_;
   Time started_;
-  std::string mark_;  // "": the cluster is the tests' own
-  api::Value labels_;
+  std::unique_ptr<const TestSettings> settings_;
+  const std::string& mark_;  // "": the cluster is the tests' own
   std::shared_ptr<PodWrites> pods_;
   std::string ns_;
   std::vector<StepRecord> steps_;

@@ -7,11 +7,10 @@ namespace kp::conformance {
 
 using api::Value;
 
-Context::Context(Context& parent, fixtures::Cluster& cluster, uint64_t seed) : Context(cluster, parent.id_, seed) {
+Context::Context(Context& parent, fixtures::Cluster& cluster, uint64_t seed)
+    : Context(cluster, parent.id_, seed, parent.settings()) {
   root_ = parent.root_;
   started_ = parent.started_;
-  mark_ = parent.mark_;
-  labels_ = parent.labels_;
   (void)parent.Pods();
   pods_ = parent.pods_;
   ns_ = parent.ns_;

@@ -3,15 +3,15 @@
 
 #include "conformance/context.h"
 #include "conformance/guest/namespace_level.h"
-#include "conformance/guest/pod_rules.h"
 #include "conformance/guest/pod_writes.h"
+#include "conformance/test_settings.h"
 
 namespace kp::conformance {
 
 using api::Value;
 
 PodWrites* Context::Pods() {
-  if (!pods_ && !mark_.empty() && CurrentPodRules().enabled) pods_ = std::make_shared<PodWrites>(*this, labels_);
+  if (!pods_ && !mark_.empty() && settings_->rules.enabled) pods_ = std::make_shared<PodWrites>(*this);
   return pods_.get();
 }
 
@@ -27,9 +27,10 @@ Value Context::Labelled(const client::ObjectRef& ref, const Value& object) const
   Value labels = object["metadata"]["labels"];
   if (!labels.is_object()) labels = Value::EmptyObject();
   if (ref.resource == client::kNamespaces) {
-    const std::string level = CurrentPodRules().enabled ? CurrentPodRules().level : "privileged";
+    const std::string level = settings_->rules.enabled ? settings_->rules.level : "privileged";
     if (!level.empty()) labels = labels.With(kEnforceLabel, level);
-    for (const api::Member& label : labels_.members()) labels = labels.With(label.key.text(), label.value);
+    for (const api::Member& label : settings_->namespace_labels.members())
+      labels = labels.With(label.key.text(), label.value);
   }
   return object.With({"metadata", "labels"}, labels.With(kRunLabel, mark_));
 }

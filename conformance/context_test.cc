@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "conformance/test_image.h"
+#include "conformance/test_settings.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
 #include "reference/client/resources.h"
 
@@ -18,10 +18,7 @@ constexpr const char* kMark = "kubeproof-7x2kfq";
 // A test on a cluster that others use.
 class GuestTest : public testing::Test {
  protected:
-  void SetUp() override {
-    ASSERT_TRUE(cluster_.AwaitReady(30s));
-    test_.KeepToOwn(kMark);
-  }
+  void SetUp() override { ASSERT_TRUE(cluster_.AwaitReady(30s)); }
 
   // Why `call` ends the test; "" when it does not.
   static std::string EndOf(const std::function<void()>& call) {
@@ -35,7 +32,7 @@ class GuestTest : public testing::Test {
   }
 
   fixtures::SimCluster cluster_{{.seed = 1, .nodes = 0}};
-  Context test_{cluster_, "guest", 1};
+  Context test_{cluster_, "guest", 1, {.mark = kMark}};
   const api::Value label_ = Obj({{"metadata", Obj({{"labels", Obj({{"a", "b"}})}})}});
 };
 
@@ -86,8 +83,7 @@ TEST(Guest, LeavesWhenWhatItMadeIsGoing) {
   cluster.Receive({.user = "jane", .groups = {"system:masters"}});
   std::string ns;
   {
-    Context guest(cluster, "guest", 1);
-    guest.KeepToOwn(kMark);
+    Context guest(cluster, "guest", 1, {.mark = kMark});
     ns = guest.ns();
   }
   cluster.Dismiss();
@@ -99,8 +95,7 @@ TEST(Guest, LeavesWhenWhatItMadeIsGoing) {
 TEST(Guest, IsNoJudgeOnceItIsForgotten) {
   ForeignCluster cluster({.seed = 1, .nodes = 0});
   ASSERT_TRUE(cluster.AwaitReady(30s));
-  Context test(cluster, "guest", 1);
-  test.KeepToOwn(kMark);
+  Context test(cluster, "guest", 1, {.mark = kMark});
   (void)test.ns();
   cluster.Receive({.bearer_token = "expired"});
   const std::function<void()> calls[] = {[&] { test.MustList(client::kConfigMaps); },
@@ -116,20 +111,26 @@ TEST(Guest, IsNoJudgeOnceItIsForgotten) {
 }
 
 TEST_F(GuestTest, GivesEachNamespaceTheLoginForTheTestImage) {
-  UseTestImageLogin(R"({"auths":{}})");
-  (void)test_.ns();
-  UseTestImageLogin("");
-  EXPECT_EQ(test_.MustGet(client::kSecrets, "test-image")["type"], "kubernetes.io/dockerconfigjson");
+  Context test(cluster_, "login", 1, {.mark = kMark, .image = {.login = R"({"auths":{}})"}});
+  EXPECT_EQ(test.MustGet(client::kSecrets, "test-image")["type"], "kubernetes.io/dockerconfigjson");
 }
 
 TEST_F(GuestTest, LabelsWhatIsInNoNamespace) {
-  test_.KeepToOwn(kMark, Obj({{"team", "a"}}));
-  const api::Value ns = test_.Must(test_.GetAt({kNamespaces, "", test_.ns(), ""}), "get")["metadata"]["labels"];
+  Context test(cluster_, "labels", 1, {.mark = kMark, .namespace_labels = Obj({{"team", "a"}})});
+  const api::Value ns = test.Must(test.GetAt({kNamespaces, "", test.ns(), ""}), "get")["metadata"]["labels"];
   EXPECT_EQ(ns[kRunLabel], kMark);
   EXPECT_EQ(ns["team"], "a");
-  const api::Value named = Obj({{"metadata", Obj({{"name", test_.UniqueName("class")}})}});
-  const api::Value made = test_.MustCreate(client::kPriorityClasses, named.With("value", 1));
+  const api::Value named = Obj({{"metadata", Obj({{"name", test.UniqueName("class")}})}});
+  const api::Value made = test.MustCreate(client::kPriorityClasses, named.With("value", 1));
   EXPECT_EQ(made["metadata"]["labels"], Obj({{kRunLabel, kMark}}));
+}
+
+TEST_F(GuestTest, BuildsPodsWithTheSettingsOfTheRunningTest) {
+  {
+    const Context other(cluster_, "other", 1, {.image = {.name = "r.example/testpod:1"}});
+    EXPECT_EQ(TestContainer("c", {})["image"], "r.example/testpod:1");
+  }
+  EXPECT_EQ(TestImage(), kBundledImage);
 }
 
 }  // namespace

@@ -106,8 +106,7 @@ TestResult ResultOf(const Job& job) {
 TestResult RunJob(const Job& job, fixtures::Cluster& cluster, const Disturbance& disturbance) {
   TestResult result = ResultOf(job);
   const Time started = cluster.env().Now();
-  Context context(cluster, job.behaviour.name(), job.seed ^ job.salt);
-  context.KeepToOwn(job.mark, job.namespace_labels);
+  Context context(cluster, job.behaviour.name(), job.seed ^ job.salt, job.settings);
   context.generation() = {job.seed, job.tolerates_contradictions};
   const bool is_bundled = cluster.backend() != fixtures::Backend::kRemote && !cluster.Has("stock");
   if (!job.exact_messages.value_or(is_bundled)) context.AllowOtherWording();

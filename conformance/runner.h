@@ -10,6 +10,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/context.h"
+#include "conformance/test_settings.h"
 #include "fixtures/backends/cluster/cluster.h"
 #include "reports/results.h"
 
@@ -23,8 +24,7 @@ struct Job {
   // Names on a cluster that outlives the run must not come from the seed alone: a second run would meet
   // what the first one left. Mixed into the test's own draws, not the recipe's seed.
   uint64_t salt = 0;
-  std::string mark = {};  // see Context::KeepToOwn
-  api::Value namespace_labels = {};
+  TestSettings settings = {};
   // Whether a message must have the words that a test knows. By default, only those of bundled components must.
   std::optional<bool> exact_messages = {};
   bool tolerates_contradictions = true;

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "conformance/context.h"
-#include "conformance/guest/image_probe.h"
+#include "conformance/test_settings.h"
 #include "fixtures/backends/cluster/own_images.h"
 #include "reference/base/strings.h"
 
@@ -25,19 +25,7 @@ constexpr std::string_view kShellCommands[] = {"sleep", "exit", "true",  "false"
 
 constexpr char kLogin[] = "test-image";  // the Secret's name
 
-struct Choice {
-  std::string name{kBundledImage};
-  std::string login;
-  Value nodes;
-  bool is_named = false;
-};
-
-Choice& Chosen() {
-  static auto* choice = new Choice;
-  return *choice;
-}
-
-void CheckCommand(const std::vector<std::string>& args) {
+void CheckCommand(const std::string& image, const std::vector<std::string>& args) {
   size_t command = !args.empty() && args[0] == "tell" ? 1 : 0;
   if (args.size() > command && args[command] == "repeat") command += 2;
   if (args.size() <= command) return;
@@ -46,7 +34,7 @@ void CheckCommand(const std::vector<std::string>& args) {
   if (plain && std::ranges::find(kShellCommands, args[command]) != std::end(kShellCommands)) return;
   const std::vector<std::string> words(args.begin() + static_cast<std::ptrdiff_t>(command), args.end());
   throw TestEnd{TestEnd::Kind::kInapplicable,
-                TestImage() + " cannot run " + Quote(Join(words, " ")) + " as the test image does",
+                image + " cannot run " + Quote(Join(words, " ")) + " as the test image does",
                 reports::Reason::kNoCommand};
 }
 
@@ -57,22 +45,6 @@ bool IsBusybox(std::string_view image) {
   return image.substr(0, image.find_first_of(":@")) == "busybox";
 }
 
-const std::string& TestImage() { return Chosen().name; }
-void UseTestImage(std::string name) { Chosen().name = std::move(name); }
-
-bool IsPreloadedImage() { return !Chosen().is_named && TestImage() == kBundledImage; }
-void AllowPullsOfTestImage() { Chosen().is_named = true; }
-
-std::string TestRepository() {
-  if (TestImage() == kBundledImage) return std::string(fixtures::kUnpullableRepository);
-  const std::string& image = TestImage();
-  return image.substr(0, image.find_first_of(":@", image.rfind('/') + 1));  // npos + 1 is 0
-}
-
-std::string UnusedImage(std::string_view tag) { return TestRepository() + ":" + std::string(tag); }
-
-std::string MissingImage() { return UnusedImage("kubeproof-missing"); }
-
 std::string TagOf(const Value& image) {
   std::string_view name = image.AsString();
   name = name.substr(0, name.find('@'));
@@ -80,40 +52,43 @@ std::string TagOf(const Value& image) {
   return colon == std::string_view::npos ? "" : std::string(name.substr(colon + 1));
 }
 
-const std::string& TestImageLogin() { return Chosen().login; }
-void UseTestImageLogin(std::string docker_config) { Chosen().login = std::move(docker_config); }
-
-void GiveImageLogin(Context& t) {
-  t.Must(t.Create(client::kSecrets, Obj({{"metadata", Obj({{"name", kLogin}})},
-                                         {"type", "kubernetes.io/dockerconfigjson"},
-                                         {"stringData", Obj({{".dockerconfigjson", TestImageLogin()}})}})),
-         "create the pull secret for the test image");
+std::string ImageSettings::Repository() const {
+  if (name == kBundledImage) return std::string(fixtures::kUnpullableRepository);
+  return name.substr(0, name.find_first_of(":@", name.rfind('/') + 1));  // npos + 1 is 0
 }
 
-const Value& TestNodes() { return Chosen().nodes; }
-void UseTestNodes(Value labels) { Chosen().nodes = std::move(labels); }
-
-bool TakesTestPods(const Value& node) {
-  const auto has = [&](const api::Member& label) {
-    return node["metadata"]["labels"][label.key.text()] == label.value;
-  };
-  return TakesPods(node) && std::ranges::all_of(TestNodes().members(), has);
-}
-
-Value TestPodSpec(const Value& containers) {
-  Value spec = Obj({{"containers", containers}});
-  if (!TestImageLogin().empty()) spec = spec.With("imagePullSecrets", Arr({Obj({{"name", kLogin}})}));
-  return TestNodes().is_null() ? spec : spec.With("nodeSelector", TestNodes());
-}
-
-Value TestContainer(std::string_view name, const std::vector<std::string>& args) {
+Value ImageSettings::Container(std::string_view container_name, const std::vector<std::string>& args) const {
   // Nodes that have the image need no registry for it.
-  Value container = Obj({{"name", name}, {"image", TestImage()}, {"imagePullPolicy", "IfNotPresent"}});
-  if (IsBusybox(TestImage())) {
-    CheckCommand(args);
+  Value container = Obj({{"name", container_name}, {"image", name}, {"imagePullPolicy", "IfNotPresent"}});
+  if (IsBusybox(name)) {
+    CheckCommand(name, args);
     container = container.With("command", Arr({"sh", "-c", EmbeddedShellScript()[0].second, "testpod"}));
   }
   return args.empty() ? container : container.With("args", Value::Array(std::vector<Value>(args.begin(), args.end())));
+}
+
+Value ImageSettings::PodSpec(const Value& containers) const {
+  Value spec = Obj({{"containers", containers}});
+  if (!login.empty()) spec = spec.With("imagePullSecrets", Arr({Obj({{"name", kLogin}})}));
+  return nodes.is_null() ? spec : spec.With("nodeSelector", nodes);
+}
+
+Value ImageSettings::PullSecret() const {
+  return Obj({{"metadata", Obj({{"name", kLogin}})},
+              {"type", "kubernetes.io/dockerconfigjson"},
+              {"stringData", Obj({{".dockerconfigjson", login}})}});
+}
+
+const std::string& TestImage() { return RunningTestSettings().image.name; }
+bool IsPreloadedImage() { return RunningTestSettings().image.IsPreloaded(); }
+std::string TestRepository() { return RunningTestSettings().image.Repository(); }
+std::string UnusedImage(std::string_view tag) { return TestRepository() + ":" + std::string(tag); }
+std::string MissingImage() { return UnusedImage("kubeproof-missing"); }
+bool TakesTestPods(const Value& node) { return RunningTestSettings().TakesPods(node); }
+Value TestPodSpec(const Value& containers) { return RunningTestSettings().image.PodSpec(containers); }
+
+Value TestContainer(std::string_view name, const std::vector<std::string>& args) {
+  return RunningTestSettings().image.Container(name, args);
 }
 
 }  // namespace kp::conformance

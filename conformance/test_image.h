@@ -10,45 +10,44 @@
 
 namespace kp::conformance {
 
-class Context;
-
 inline constexpr std::string_view kBundledImage = "kubeproof/testpod:latest";
 
-const std::string& TestImage();
-// For this process and those that it makes, before a test runs.
-void UseTestImage(std::string name);
-// Whether it is the bundled image, which nodes must have and may not pull. Naming that one with --image allows pulls.
-bool IsPreloadedImage();
-void AllowPullsOfTestImage();
-// The test image without its tag or digest, because policies that restrict registries allow its repository. In place of
-// that of a preloaded image, one that cannot be pulled.
-std::string TestRepository();
-// An image in that repository, for a container that never runs.
-std::string UnusedImage(std::string_view tag);
-// An image that cannot be pulled.
-std::string MissingImage();
-// Tests compare only this part of an image, because admission may replace the registry and add a digest.
-std::string TagOf(const api::Value& image);
+struct ImageSettings {
+  std::string name{kBundledImage};
+  bool is_named = false;   // The user has named the image, which allows nodes to pull even the bundled one.
+  std::string login = {};  // A Docker configuration with the login for the image's registry, or "".
+  api::Value nodes = {};   // The labels of the nodes whose platform the image supports. Null selects all nodes.
+
+  // Returns whether this is the bundled image, which nodes must have and may not pull.
+  bool IsPreloaded() const { return !is_named && name == kBundledImage; }
+  // Returns the name without its tag or digest, because policies that restrict registries allow that repository. For
+  // the bundled image, it returns a repository that cannot be pulled.
+  std::string Repository() const;
+  // Returns a container that runs `args`, which are a command of fixtures/testpod/main.cc. Throws TestEnd if the image
+  // has no such command.
+  api::Value Container(std::string_view container_name, const std::vector<std::string>& args) const;
+  // Returns the spec of a pod with these containers, which has the login and selects the nodes.
+  api::Value PodSpec(const api::Value& containers) const;
+  // Returns the Secret with the login, which the namespace of such a pod needs unless `login` is empty.
+  api::Value PullSecret() const;
+};
+
 // "busybox", "mirror.example.com:5000/library/busybox:1.36".
 bool IsBusybox(std::string_view image);
+// Tests compare only this part of an image, because admission may replace the registry and add a digest.
+std::string TagOf(const api::Value& image);
 
-// A Docker configuration with the login for the image's registry, "" for none.
-const std::string& TestImageLogin();
-void UseTestImageLogin(std::string docker_config);
-// Brings it into the test's namespace, where the tests' pods name it.
-void GiveImageLogin(Context& t);
+// The following functions are for the bodies of tests. They apply the settings of the running test.
 
-// Labels of the nodes whose platform the image is for, where others are among them; null: it runs on all.
-const api::Value& TestNodes();
-void UseTestNodes(api::Value labels);
-// Whether a pod without tolerations may go to the node, and finds the image there.
+const std::string& TestImage();
+bool IsPreloadedImage();
+std::string TestRepository();
+// Returns an image in that repository, for a container that never runs.
+std::string UnusedImage(std::string_view tag);
+// Returns an image that cannot be pulled.
+std::string MissingImage();
 bool TakesTestPods(const api::Value& node);
-
-// The spec of a pod with these containers: with the login, and held to the nodes that can run them.
 api::Value TestPodSpec(const api::Value& containers);
-
-// A container of the image that does what `args` say: see the commands of fixtures/testpod/main.cc. Ends the test as
-// not applicable where the image has no such command.
 api::Value TestContainer(std::string_view name, const std::vector<std::string>& args);
 
 }  // namespace kp::conformance

@@ -7,9 +7,9 @@
 #include <map>
 #include <set>
 
+#include "bindings/cli/commands.h"
 #include "bindings/cli/help/completion.h"
 #include "bindings/cli/help/help_page.h"
-#include "bindings/cli/subcommand.h"
 #include "fixtures/options/flags.h"
 #include "fixtures/user/secrets/command_line.h"
 #include "reference/base/strings.h"
@@ -48,7 +48,9 @@ BoundFlags FlagsBoundBy(const CommandRow& command) {
   words.emplace_back("--no-such-flag");
   testing::internal::CaptureStdout();
   testing::internal::CaptureStderr();
-  RunSubcommand(words);
+  std::vector<char*> argv;
+  for (std::string& word : words) argv.push_back(word.data());
+  RunProgram(*FindProgram(static_cast<int>(argv.size()), argv.data()), static_cast<int>(argv.size()), argv.data());
   testing::internal::GetCapturedStdout();
   testing::internal::GetCapturedStderr();
   Flags::ObserveParsers(nullptr);

@@ -1,12 +1,11 @@
 #include "conformance/engine/admission_survey.h"
 
+#include "conformance/context.h"
 #include "conformance/guest/admission_changes.h"
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/namespace_level.h"
-#include "conformance/guest/pod_rules.h"
 #include "conformance/guest/probe_site.h"
 #include "conformance/guest/refusal.h"
-#include "conformance/test_image.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {
@@ -20,20 +19,21 @@ using conformance::PolicyIn;
 using Response = api::ApiResult<Value>;
 
 Response TryNamespace(fixtures::Cluster& cluster, const AdmissionSurveyOptions& options, const Value& labels) {
-  const Value metadata =
-      Obj({{"name", options.mark + "-dry-run"}, {"labels", labels.With(conformance::kRunLabel, options.mark)}});
+  const Value metadata = Obj({{"name", options.settings.mark + "-dry-run"},
+                              {"labels", labels.With(conformance::kRunLabel, options.settings.mark)}});
   return CallDirectly(cluster, {"POST", "/api/v1/namespaces?dryRun=All", Obj({{"metadata", metadata}})});
 }
 
 // A test raises the level of its namespace by a patch, which a preview has no namespace for.
 Response TryLevel(fixtures::Cluster& cluster, const AdmissionSurveyOptions& options, std::string_view level) {
-  if (options.ns.empty()) return TryNamespace(cluster, options, options.namespace_labels.With(kEnforceLabel, level));
+  if (options.ns.empty())
+    return TryNamespace(cluster, options, options.settings.namespace_labels.With(kEnforceLabel, level));
   const Value patch = Value().With({"metadata", "labels", kEnforceLabel}, level);
   return CallDirectly(cluster, {"PATCH", "/api/v1/namespaces/" + options.ns + "?dryRun=All", patch});
 }
 
 void SurveyNamespaces(fixtures::Cluster& cluster, const AdmissionSurveyOptions& options, AdmissionSurvey& survey) {
-  Value labels = options.namespace_labels;
+  Value labels = options.settings.namespace_labels;
   Response made = TryNamespace(cluster, options, labels);
   if (!made.ok() && !labels.Has(kEnforceLabel)) {
     labels = labels.With(kEnforceLabel, "restricted");
@@ -75,9 +75,10 @@ std::string LevelIn(const Response& response) {
   return message.substr(begin, message.find(':', begin) - begin);
 }
 
-void SurveyPods(fixtures::Cluster& cluster, const std::string& ns, AdmissionSurvey& survey) {
-  const Value spec = conformance::TestPodSpec(api::Arr({conformance::TestContainer("c", {})}));
-  const Value pod = conformance::FitProbePod(Obj({{"metadata", Value::EmptyObject()}, {"spec", spec}}));
+void SurveyPods(fixtures::Cluster& cluster, const conformance::TestSettings& settings, const std::string& ns,
+                AdmissionSurvey& survey) {
+  const Value spec = settings.image.PodSpec(api::Arr({settings.image.Container("c", {})}));
+  const Value pod = settings.Fit(Obj({{"metadata", Value::EmptyObject()}, {"spec", spec}}));
   const Response made = conformance::DryRunPod(cluster, ns, pod);
   if (made.ok()) {
     if (survey.is_preview) survey.pod_changes = conformance::ChangesByAdmission(pod, *made);
@@ -97,12 +98,13 @@ void SurveyPods(fixtures::Cluster& cluster, const std::string& ns, AdmissionSurv
 
 // Source: Admission.ValidatePod of k8s.io/pod-security-admission, which skips exempt users and runtime classes.
 bool IsExempt(fixtures::Cluster& cluster, const AdmissionSurveyOptions& options) {
-  const Result<conformance::ProbeSite> site =
-      conformance::CreateProbeSite(cluster, options.mark, options.namespace_labels.With(kEnforceLabel, "restricted"));
+  conformance::TestSettings settings = options.settings;
+  settings.namespace_labels = settings.namespace_labels.With(kEnforceLabel, "restricted");
+  const Result<conformance::ProbeSite> site = conformance::CreateProbeSite(cluster, settings);
   if (!site.ok()) return false;
   const bool is_exempt =
       site->labels[kEnforceLabel] == Value("restricted") &&
-      conformance::DryRunPod(cluster, site->ns, BeyondBaseline(conformance::ProbePod("p", "p", {}))).ok();
+      conformance::DryRunPod(cluster, site->ns, BeyondBaseline(conformance::ProbePod(settings, "p", "p", {}))).ok();
   (void)CallDirectly(cluster, {"DELETE", "/api/v1/namespaces/" + site->ns});  // the run's clean-up also finds it
   return is_exempt;
 }
@@ -113,7 +115,7 @@ AdmissionSurvey SurveyAdmission(fixtures::Cluster& cluster, const AdmissionSurve
   AdmissionSurvey survey;
   survey.is_preview = options.ns.empty();
   SurveyNamespaces(cluster, options, survey);
-  SurveyPods(cluster, survey.is_preview ? "default" : options.ns, survey);
+  SurveyPods(cluster, options.settings, survey.is_preview ? "default" : options.ns, survey);
   if (options.checks_exemption && !survey.is_preview && !survey.ignores_levels) {
     survey.is_exempt = IsExempt(cluster, options);
   }

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "conformance/test_settings.h"
 #include "fixtures/backends/cluster/cluster.h"
 #include "reports/reason.h"
 
@@ -26,8 +27,7 @@ struct AdmissionSurvey {
 };
 
 struct AdmissionSurveyOptions {
-  std::string mark;
-  api::Value namespace_labels;
+  const conformance::TestSettings& settings;
   std::string ns;                 // a new test namespace; "" for a preview, which creates nothing
   bool checks_exemption = false;  // this takes a second namespace
 };

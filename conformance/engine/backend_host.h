@@ -1,8 +1,8 @@
-// Where the jobs of one back end run: what it offers, started once by the parent; a cluster to test against
-// for each job, made in the worker.
+// The interface between a run and the clusters of one backend. Each host gets its clusters from fixtures::StartCluster.
 #pragma once
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,11 +10,15 @@
 
 #include "chaos/experiments/runner/plan/experiment.h"
 #include "chaos/faults/nemesis.h"
-#include "conformance/engine/etcd_access.h"
+#include "conformance/engine/left_out.h"
+#include "conformance/engine/release_survey.h"
+#include "conformance/guest/health_check.h"
+#include "conformance/job_scheduler.h"
 #include "conformance/runner.h"
 #include "conformance/selection.h"
 #include "fixtures/backends/cluster/cluster.h"
-#include "fixtures/options/stock_flags.h"
+#include "fixtures/backends/stores/foreign_store.h"
+#include "fixtures/options/stock_release.h"
 #include "reference/base/kubernetes_version.h"
 #include "reports/reason.h"
 
@@ -22,18 +26,15 @@ namespace kp::chaos {
 class BrokenApi;
 }
 
-namespace kp::conformance {
-class GuestRun;
-}
-
 namespace kp::cli {
 
-class ClusterRelease;
+struct Schedule;  // conformance/engine/job_order.h
+struct ScheduleRequest;
 
 // Whether simulated connections are real TLS: a handshake costs more than most tests, so one world in ten has it.
 enum class TlsChoice : unsigned char { kDrawn, kAlways, kNever };
 
-// What the command line says about clusters.
+// The description of the clusters that a run tests, and of what it may do there.
 struct ClusterShape {
   int members = 1;
   int nodes = 3;
@@ -46,109 +47,114 @@ struct ClusterShape {
   bool allow_disruptive = false;                              // faults on a cluster that is not ours
   std::string kubeconfig;                                     // path, for remote; "": that of kubectl
   std::string context;                                        // of it; "": the current one
-  std::string image;                                          // what the tests' pods run; "": the bundled one
-  std::string docker_config;                                  // file with a login for its registry; "": none
+  conformance::ImageSettings image;                           // that the tests' pods run
   api::Value namespace_labels = api::Value::EmptyObject();    // of those that tests make elsewhere
-  std::string pod_patch_file;
-  api::Value pod_patch;            // its content, as ParsePodPatch returns it
-  int release = kNewestRelease;    // that clusters of our own play
-  int upgrade_to = 0;              // the release that they are upgraded to meanwhile; 0: none
-  std::string etcd_servers;        // a foreign store under the process cluster
-  bool real_containers = false;    // on processes
-  bool traced = false;             // these, without namespaces
-  EtcdAccess etcd;                 // a foreign store and nothing around it
-  std::string etcd_binary;         // one that is started for each behaviour of the store
-  std::string ip_family = "ipv4";  // or "dual"
-  std::string cni;                 // of real containers: as ProcessClusterOptions has it
-  StockFlags stock;                // on processes; `etcd_binary` is their store then
-  int apiservers = 1;              // on processes
+  api::Value pod_patch;                                       // as ParsePodPatch returns it
+  int release = kNewestRelease;                               // that clusters of our own play
+  int upgrade_to = 0;                                 // the release that they are upgraded to meanwhile; 0: none
+  std::string etcd_servers;                           // a foreign store under the process cluster
+  bool real_containers = false;                       // on processes
+  bool traced = false;                                // these, without namespaces
+  std::optional<fixtures::ForeignStoreOptions> etcd;  // a foreign store and nothing around it
+  std::string etcd_binary;                            // one that is started for each behaviour of the store
+  std::string ip_family = "ipv4";                     // or "dual"
+  std::string cni;                                    // of real containers: as ProcessClusterOptions has it
+  StockRequest stock;                                 // on processes; `etcd_binary` is their store then
+  int apiservers = 1;                                 // on processes
 
   std::vector<std::string> required_add_ons;  // of a remote cluster: their behaviours run without detection
   bool fresh_namespaces = false;              // no test on a remote cluster reuses the namespace of another
   std::vector<std::string> reach;             // "HOST:PORT" or URLs that the pods of a quick run must reach
   bool allow_no_pods = false;                 // a run may pass although a remote cluster keeps its pods from running
+  bool dry_run = false;                       // nothing is created on a remote cluster
+
+  // Returns whether the cluster is a foreign store without Kubernetes around it.
+  bool IsStoreAlone() const { return etcd || (!etcd_binary.empty() && !stock.given()); }
+
+  // The commands that reports and messages show to the user. Only the front end knows how to spell them.
+  std::function<std::string(const conformance::Job&)> replay_command = [](const conformance::Job&) { return ""; };
+  std::function<std::string(const std::string& mark)> clean_up_command = [](const std::string&) { return ""; };
 };
 
-// The access of another program to a user's cluster during a run.
-struct Invitation {
-  std::string kubeconfig;  // its text
-  std::string mark;        // of the run, by which the clean-up finds the program's objects
-  std::string server;
-  std::string lack_of_nodes;  // the way to a node that takes test pods; "" if there is one
+// The knowledge that a host has gained about its cluster so far. Empty fields mean that there is nothing to report.
+struct ClusterFacts {
+  std::string server;   // The identity of the server, for the report.
+  std::string version;  // The version of a server that is not ours, such as "3.4.23". It selects the known deviations.
+  std::string introduction;         // Lines for the user about the findings of Survey.
+  std::string remarks;              // Lines for the user about the findings of Start and Lacks.
+  std::vector<std::string> limits;  // Clauses about what a run on this cluster cannot show.
+
+  // These are set only for a user's cluster, which outlives the run and therefore needs a clean-up.
+  bool is_external = false;
+  std::optional<ClusterRelease> release;
+  std::optional<LeftOutOptions> left_out;
+  std::function<Result<std::string>()> kubeconfig;  // Returns one with current credentials, for another program.
+  std::string lack_of_nodes;                        // The way to a node that takes test pods, if there is none.
+
+  // These are set only for a cluster whose health the run checks.
+  std::vector<reports::TestResult> outages;  // One failure for each broken component.
+  std::function<bool(const conformance::Entry&)> is_blocked = [](const conformance::Entry&) { return false; };
+  std::optional<conformance::HealthReport> health;
+  std::string load;  // Lines about the reaction times and the load, after the last job.
 };
 
+// A run calls the methods in the order of their declarations. All but Run are called in the parent process.
 class BackendHost {
  public:
+  BackendHost(fixtures::Backend backend, const ClusterShape& shape)
+      : shape_(shape), settings_{.image = shape.image}, backend_(backend) {}
   virtual ~BackendHost() = default;
-  virtual fixtures::Backend backend() const = 0;
-  std::string_view name() const { return fixtures::BackendName(backend()); }
-  // In the parent, before anything is planned: what a cluster that runs already is, and offers.
-  virtual Status Look() { return Status::Ok(); }
-  // Lines for people about what Look has seen; "" for a cluster of our own.
-  virtual std::string Introduction() const { return ""; }
-  // In the parent, before Start or Preview: the behaviours that are planned for this host.
-  virtual void Expect(const std::vector<const conformance::Entry*>&) {}
-  // The host whose cluster the jobs of this one use, and which is started for them; null for most hosts.
-  virtual const BackendHost* Underlying() const { return nullptr; }
-  // After Start; empty for a cluster of our own.
-  virtual Result<Invitation> Invite() const { return Invitation(); }
-  // In the parent, before Start: the directory of the run's report.
-  virtual void ReportTo(const std::string&) {}
-  // In the parent, once, before any job.
-  virtual Status Start() { return Status::Ok(); }
-  // After Look or Start has failed: evidence that the cluster's API server is broken; "" if there is none.
-  virtual std::string DiagnoseStop() { return ""; }
-  // In place of Start, for a dry run: prepares Lacks and Remarks as far as that is possible without creating anything.
-  virtual Status Preview() { return Status::Ok(); }
-  // What a cluster for this behaviour would offer. Known without a start.
+
+  // Reads what an existing cluster is, or finds the binaries of one that is to be started. It creates nothing.
+  virtual Status Survey() { return Status::Ok(); }
+  // Returns the capabilities that the cluster of this behaviour would have.
   virtual conformance::Capabilities Offers(const conformance::Entry& entry) const = 0;
-  // In the parent, after the start: why the behaviour cannot be tested for all that was offered.
+  // Starts or probes the cluster that the tests of the `planned` behaviours share. It is called at most once.
+  virtual Status Start(const std::vector<const conformance::Entry*>& /*planned*/) { return Status::Ok(); }
+  // Returns why the behaviour cannot be tested in spite of the offers. It may probe the cluster.
   virtual std::optional<reports::Lack> Lacks(const conformance::Entry&) { return std::nullopt; }
-  // Lines for people about what Start and Lacks have seen; "" for nothing.
-  virtual std::string Remarks() const { return ""; }
-  // Lines for people about these results of tests that were left out; "" for a cluster of our own.
-  virtual std::string DescribeLeftOut(const std::vector<reports::TestResult>&) const { return ""; }
-  // Clauses about what a run on this cluster cannot show.
-  virtual std::vector<std::string> Limits() const { return {}; }
-  // After Look; null for a cluster of our own.
-  virtual const ClusterRelease* Release() const { return nullptr; }
-  // In the parent, before a worker starts: what workers are given may have expired.
-  virtual void Renew() {}
-  // Jobs with the same key, other than "", can start from the same cluster. In a worker, Prepare starts that cluster
-  // for the next call of Run. A job has the same result without it.
-  virtual std::string StartKey(const conformance::Job&, const conformance::Entry&) const { return ""; }
-  virtual void Prepare(const conformance::Job&, const conformance::Entry&) {}
-  // In a worker.
-  virtual reports::TestResult Run(const conformance::Job& job, const conformance::Entry& entry) = 0;
-  // After Start: what paces and judges the tests on a real cluster; null where they need neither.
-  virtual conformance::GuestRun* Guest() { return nullptr; }
-  // True where one test at a time may run: what it does to the whole store must not meet another one.
-  virtual bool OneAtATime() const { return false; }
-  // Whose server answers; after Start.
-  virtual std::string ServerIdentity() const = 0;
-  // Of a server that is not ours, by which its known deviations are found: "3.4.23"; after Start.
-  virtual std::string ServerVersion() const { return ""; }
-  // In the parent, at the end: removes what tests have left that were killed. With patience it waits until that is
-  // gone; the error says what is still there, and how it can be removed later.
-  virtual Status CleanUp(Duration /*patience*/) { return Status::Ok(); }
-  // The flags of a recipe that make this cluster again: "--backend sim --faults".
-  virtual std::string RecipeFlags() const = 0;
+  // Returns the order and the concurrency of the jobs. By default, they run in the order of the plan.
+  virtual Schedule MakeSchedule(const ScheduleRequest& request);
+  // Runs one test in a worker, which is a fork of the parent. It reports every error in the result.
+  virtual conformance::JobReport Run(const conformance::Job& job, const conformance::Entry& entry) = 0;
+  // Removes what the run has left on an external cluster, and waits until that is gone. The error says what is still
+  // there, and how it can be removed later.
+  virtual Status CleanUp() { return Status::Ok(); }
+
+  // May be called at any time, and sends no request.
+  virtual ClusterFacts Facts() const { return facts_; }
+  // After Survey or Start has failed, returns the evidence that the API server is broken, or "" if there is none.
+  virtual std::string Diagnose() { return ""; }
+
+  fixtures::Backend backend() const { return backend_; }
+  std::string_view name() const { return fixtures::BackendName(backend_); }
+  const ClusterShape& shape() const { return shape_; }
+  // The settings that jobs get. Start and Lacks may change them.
+  const conformance::TestSettings& settings() const { return settings_; }
+
+ protected:
+  const ClusterShape shape_;
+  conformance::TestSettings settings_;
+  ClusterFacts facts_;
+
+ private:
+  const fixtures::Backend backend_;
 };
+
+using Hosts = std::vector<std::unique_ptr<BackendHost>>;
 
 std::unique_ptr<BackendHost> MakeSimHost(const ClusterShape& shape);
 std::unique_ptr<BackendHost> MakeProcessHost(const ClusterShape& shape);
 std::unique_ptr<BackendHost> MakeRemoteHost(const ClusterShape& shape);
-// Removes from that cluster what a killed run has left, by the mark in its names; "" for that of all runs that
-// have ended. Returns the line that reports this.
-Result<std::string> RemoveRun(const ClusterShape& shape, const std::string& mark);
-// In place of the process host: `shape.etcd`, for behaviours of the store.
+// For the behaviours of the store, on `shape.etcd` or else on members of `shape.etcd_binary`.
 std::unique_ptr<BackendHost> MakeStoreHost(const ClusterShape& shape);
-// Likewise: `shape.etcd_binary`.
-std::unique_ptr<BackendHost> MakeEtcdHost(const ClusterShape& shape);
-
 // Upgrades a cluster of each job's own to `shape.upgrade_to` and back, while the job runs. `usual` is the host of the
 // simulator or that of processes.
-std::unique_ptr<BackendHost> MakeUpgradeHost(const ClusterShape& shape, std::unique_ptr<BackendHost> usual);
+std::unique_ptr<BackendHost> MakeUpgradeHost(std::unique_ptr<BackendHost> usual);
+
+// Removes from the remote cluster what a killed run has left, by the mark in its names; "" for that of all runs that
+// have ended. Returns the line that reports this.
+Result<std::string> RemoveRun(const ClusterShape& shape, const std::string& mark);
 
 // Lets the nemesis work while a test runs. It must outlive the test.
 conformance::Disturbance DisturbanceOf(chaos::Nemesis& nemesis);

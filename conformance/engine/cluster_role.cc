@@ -82,7 +82,7 @@ Permissions OwnPermissions(const std::vector<const Entry*>& entries, const Clust
       }
     }
   }
-  if (!shape.docker_config.empty()) permissions.insert({"create", "", "secrets"});
+  if (!shape.image.login.empty()) permissions.insert({"create", "", "secrets"});
   return permissions;
 }
 
@@ -155,9 +155,11 @@ bool CanRunSomewhere(const Entry& entry, const ClusterShape& shape) {
 Result<std::string> ClusterRoleFor(const std::vector<const Entry*>& selection, const ClusterShape& shape) {
   std::vector<const Entry*> entries = selection;
   std::erase_if(entries, [&](const Entry* entry) { return !CanRunSomewhere(*entry, shape); });
-  std::map<std::string, Demands> demands = Rehearse(
-      entries,
-      {.level = "restricted", .slow = shape.slow, .disruptive = shape.allow_disruptive, .limit = kRehearsalLimit});
+  std::map<std::string, Demands> demands = Rehearse(entries, {.level = "restricted",
+                                                              .slow = shape.slow,
+                                                              .disruptive = shape.allow_disruptive,
+                                                              .limit = kRehearsalLimit,
+                                                              .image = shape.image});
   Permissions permissions = OwnPermissions(entries, shape);
   std::vector<std::string> unknown;
   for (const Entry* entry : entries) {

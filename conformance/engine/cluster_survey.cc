@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "conformance/guest/image_probe.h"
-#include "conformance/guest/pod_rules.h"
 #include "conformance/guest/refusal.h"
 #include "fixtures/backends/cluster/await.h"
 #include "reference/api/codecs/json.h"
@@ -17,6 +15,7 @@ namespace {
 
 using api::Obj;
 using api::Value;
+using conformance::TestSettings;
 using Answer = api::ApiResult<Value>;
 
 constexpr Duration kPatience = 30s;
@@ -81,18 +80,18 @@ Status CheckRights(fixtures::Cluster& cluster, const ClusterSurvey& survey) {
 }
 
 // Of a node that takes no test pods.
-std::string WhyClosed(const Value& node) {
+std::string WhyClosed(const TestSettings& settings, const Value& node) {
   if (node["spec"]["unschedulable"].AsBool()) return kCordoned;
   if (!api::HasCondition(node, "Ready", "True")) return kNotReady;
   for (const Value& taint : node["spec"]["taints"].items()) {
-    if (taint["effect"] == Value("PreferNoSchedule") || conformance::PodPatchTolerates(taint)) continue;
+    if (settings.Tolerates(taint)) continue;
     const std::string value = taint["value"].str();
     return kTainted + taint["key"].str() + (value.empty() ? "" : "=" + value) + ":" + taint["effect"].str();
   }
   return kNotSelected;
 }
 
-Status CountNodes(fixtures::Cluster& cluster, ClusterSurvey& survey) {
+Status CountNodes(fixtures::Cluster& cluster, const TestSettings& settings, ClusterSurvey& survey) {
   const Answer list = fixtures::AwaitResponse(cluster, fixtures::kListBudget, [&](auto done) {
     cluster.client().List({client::kNodes, "", "", ""}, {}, std::move(done));
   });
@@ -100,8 +99,8 @@ Status CountNodes(fixtures::Cluster& cluster, ClusterSurvey& survey) {
   if (!list.ok()) return {Code::kUnavailable, "cannot list the nodes: " + list.error().message()};
   survey.nodes = static_cast<int>((*list)["items"].size());
   for (const Value& node : (*list)["items"].items()) {
-    if (!conformance::TakesPods(node)) {
-      ++survey.closed_nodes[WhyClosed(node)];
+    if (!settings.TakesPods(node)) {
+      ++survey.closed_nodes[WhyClosed(settings, node)];
       continue;
     }
     ++survey.open_nodes;
@@ -136,14 +135,14 @@ void CheckIdentities(fixtures::Cluster& cluster, ClusterSurvey& survey) {
 
 }  // namespace
 
-Result<ClusterSurvey> SurveyCluster(fixtures::Cluster& cluster) {
+Result<ClusterSurvey> SurveyCluster(fixtures::Cluster& cluster, const TestSettings& settings) {
   ClusterSurvey survey;
   survey.server = cluster.ServerIdentity();
   survey.user = UserOf(cluster);
   if (Status rights = CheckRights(cluster, survey); !rights.ok()) return rights;
   const Result<Value> version = api::ParseJson(Read(cluster, cluster.client(), "/version").second);
   if (version.ok()) survey.platform = (*version)["platform"].str();
-  if (Status counted = CountNodes(cluster, survey); !counted.ok()) return counted;
+  if (Status counted = CountNodes(cluster, settings, survey); !counted.ok()) return counted;
   survey.dual_stack = HasTwoServiceRanges(cluster);
   CheckIdentities(cluster, survey);
   return survey;

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/test_settings.h"
 #include "fixtures/backends/cluster/cluster.h"
 
 namespace kp::cli {
@@ -32,6 +33,6 @@ struct ClusterSurvey {
 };
 
 // kUnauthenticated when the server does not know the user, kPermissionDenied when he lacks a right that all tests need.
-Result<ClusterSurvey> SurveyCluster(fixtures::Cluster& cluster);
+Result<ClusterSurvey> SurveyCluster(fixtures::Cluster& cluster, const conformance::TestSettings& settings);
 
 }  // namespace kp::cli

@@ -3,10 +3,6 @@
 #include <map>
 #include <set>
 
-#include "conformance/test_image.h"
-#include "reference/base/mutant.h"
-#include "reports/replay_command.h"
-
 namespace kp::cli {
 
 using conformance::Behaviour;
@@ -18,16 +14,8 @@ using reports::TestResult;
 namespace {
 
 Job MakeJob(const BackendHost& host, const Behaviour& behaviour, uint64_t seed) {
-  Job job;
-  job.behaviour = behaviour;
-  job.backend = host.name();
-  job.seed = seed;
-  const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + ActiveMutant() + " ";
-  job.recipe = "kubeproof " + mutant + "conform " + host.RecipeFlags() + " --id " + std::string(behaviour.id);
-  if (conformance::TestImage() != conformance::kBundledImage && host.backend() != fixtures::Backend::kSim)
-    job.recipe += " --image " + reports::ShellWord(conformance::TestImage());
-  if (host.backend() == fixtures::Backend::kSim || conformance::IsGenerated(behaviour.id))
-    job.recipe += " --seed " + std::to_string(seed);
+  Job job{.behaviour = behaviour, .backend = std::string(host.name()), .seed = seed, .settings = host.settings()};
+  job.recipe = host.shape().replay_command(job);
   return job;
 }
 
@@ -53,11 +41,11 @@ int64_t Needed(const Entry& entry, std::string_view capability) {
 
 PlannedJob Plan::At(size_t index) const {
   PlannedJob planned = jobs[index % jobs.size()];
-  planned.job = MakeJob(*planned.host, planned.job.behaviour, planned.job.seed + index / jobs.size());
+  planned.job.seed += index / jobs.size();
+  planned.job.settings = planned.host->settings();
   planned.job.exact_messages = exact_messages;
   planned.job.tolerates_contradictions = tolerates_contradictions;
-  if (!tolerates_contradictions) planned.job.recipe += " --strict";
-  if (exact_messages) planned.job.recipe += *exact_messages ? " --messages exact" : " --messages any";
+  planned.job.recipe = planned.host->shape().replay_command(planned.job);
   return planned;
 }
 
@@ -70,8 +58,15 @@ std::vector<const Entry*> EntriesOf(const Plan& plan, const BackendHost& host) {
   return entries;
 }
 
-void SettleWhatLacks(Plan& plan, BackendHost& host, std::vector<reports::TestResult>& settled,
-                     const std::function<bool()>& is_stopped) {
+conformance::JobScheduler::Jobs JobsOf(const Plan& plan, const BackendHost& host, int seed) {
+  conformance::JobScheduler::Jobs jobs;
+  for (size_t i = 0; i < plan.jobs.size(); ++i) {
+    if (plan.jobs[i].host == &host) jobs[static_cast<size_t>(seed) * plan.jobs.size() + i] = plan.jobs[i].entry;
+  }
+  return jobs;
+}
+
+void SettleWhatLacks(Plan& plan, BackendHost& host, const std::function<bool()>& is_stopped) {
   std::vector<PlannedJob> possible;
   for (const PlannedJob& planned : plan.jobs) {
     const auto lack = planned.host == &host && !is_stopped() ? host.Lacks(*planned.entry) : std::nullopt;
@@ -80,14 +75,13 @@ void SettleWhatLacks(Plan& plan, BackendHost& host, std::vector<reports::TestRes
       possible.push_back(planned);
       continue;
     }
-    settled.push_back(conformance::ResultOf(planned.job));
-    reports::LeaveOut(settled.back(), *lack);
+    reports::LeaveOut(plan.settled.emplace_back(conformance::ResultOf(planned.job)), *lack);
   }
   plan.jobs = std::move(possible);
 }
 
-Plan MakePlan(const std::vector<const Entry*>& entries, const std::vector<Behaviour>& behaviours,
-              const std::vector<std::unique_ptr<BackendHost>>& hosts, SeedRange seeds) {
+Plan MakePlan(const std::vector<const Entry*>& entries, const std::vector<Behaviour>& behaviours, const Hosts& hosts,
+              SeedRange seeds) {
   std::map<std::string_view, std::vector<Behaviour>> tests;
   for (const Behaviour& behaviour : behaviours) tests[behaviour.id].push_back(behaviour);
   Plan plan;

@@ -37,10 +37,12 @@ struct Plan {
 // The behaviours that have jobs on this host, each of them once.
 std::vector<const conformance::Entry*> EntriesOf(const Plan& plan, const BackendHost& host);
 
-// Removes the jobs that the host's cluster cannot run, and appends their results to `settled`. Once `is_stopped`, all
-// further jobs stay.
-void SettleWhatLacks(Plan& plan, BackendHost& host, std::vector<reports::TestResult>& settled,
-                     const std::function<bool()>& is_stopped);
+// The host's jobs of one seed, which is counted from 0.
+conformance::JobScheduler::Jobs JobsOf(const Plan& plan, const BackendHost& host, int seed);
+
+// Removes the jobs that the host's cluster cannot run, and appends their results to the settled ones. Once
+// `is_stopped`, all further jobs stay.
+void SettleWhatLacks(Plan& plan, BackendHost& host, const std::function<bool()>& is_stopped);
 
 struct SeedRange {
   uint64_t first = 1;
@@ -49,7 +51,6 @@ struct SeedRange {
 
 // Seeds vary simulated worlds; on real ones each behaviour runs once a seed all the same, as asked.
 Plan MakePlan(const std::vector<const conformance::Entry*>& entries,
-              const std::vector<conformance::Behaviour>& behaviours,
-              const std::vector<std::unique_ptr<BackendHost>>& hosts, SeedRange seeds);
+              const std::vector<conformance::Behaviour>& behaviours, const Hosts& hosts, SeedRange seeds);
 
 }  // namespace kp::cli

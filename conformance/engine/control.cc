@@ -10,7 +10,6 @@
 #include "conformance/guest/footprint.h"
 #include "conformance/guest/guest_run.h"
 #include "conformance/guest/obstacles.h"
-#include "conformance/guest/pod_rules.h"
 #include "conformance/test_image.h"
 #include "fixtures/backends/start_cluster.h"
 #include "reference/base/mutant.h"
@@ -69,15 +68,13 @@ api::Value SimulatedPatch(api::Value patch) {
 class ControlRun {
  public:
   ControlRun(Job job, const Entry& entry, int64_t release, const Ending& observed)
-      : job_(std::move(job)), entry_(entry), observed_(observed), rules_(CurrentPodRules()) {
+      : job_(std::move(job)), entry_(entry), observed_(observed) {
     const int64_t last = std::min(release, MinorRelease(entry.until).value_or(kNewestRelease));
     world_.release = static_cast<int>(std::clamp<int64_t>(last, kOldestRelease, kNewestRelease));
     world_.tls = cli::TlsChoice::kNever;
     job_.exact_messages = false;
     SetActiveMutant("");
-    UseTestImage(std::string(kBundledImage));
-    UseTestImageLogin("");
-    UseTestNodes({});
+    job_.settings.image = {.is_named = job_.settings.image.is_named};
   }
 
   // Tests take other paths on a user's cluster, and the simulator cannot follow all of them.
@@ -109,25 +106,25 @@ class ControlRun {
     return control;
   }
 
-  std::unique_ptr<fixtures::SimCluster> StartWorld(const Surroundings& surroundings) const {
-    PodRules rules{.enabled = true, .patch = SimulatedPatch(rules_.patch), .omitted = rules_.omitted};
-    rules.level = rules_.level.empty() ? surroundings.level : rules_.level;
-    if (!surroundings.pod_additions.is_null()) rules.sidecars = rules_.sidecars;
-    if (surroundings.Has(client::kLimitRanges)) rules.defaulted = rules_.defaulted;
-    UsePodRules(std::move(rules));
-    auto world = fixtures::StartCluster<fixtures::SimCluster>(cli::SimOptions(world_, entry_, job_));
-    CHECK(world.ok()) << world.status().message();
-    return *std::move(world);
+  PodRules RulesIn(const Surroundings& surroundings) const {
+    const PodRules& real = job_.settings.rules;
+    PodRules rules{.enabled = true, .patch = SimulatedPatch(real.patch), .omitted = real.omitted};
+    rules.level = real.level.empty() ? surroundings.level : real.level;
+    if (!surroundings.pod_additions.is_null()) rules.sidecars = real.sidecars;
+    if (surroundings.Has(client::kLimitRanges)) rules.defaulted = real.defaulted;
+    return rules;
   }
 
   Ending Play(const Surroundings& surroundings, Imitation::Options options) const {
-    const std::unique_ptr<fixtures::SimCluster> world = StartWorld(surroundings);
-    options.mark = job_.mark;
-    Imitation cluster(*world, surroundings, options);
+    const auto world = fixtures::StartCluster<fixtures::SimCluster>(cli::SimOptions(world_, entry_, job_));
+    CHECK(world.ok()) << world.status().message();
+    options.mark = job_.settings.mark;
+    Imitation cluster(**world, surroundings, options);
     Ending ending;
     if (!cluster.Install()) return ending;
-    const Footprint footprint({job_.mark});
+    const Footprint footprint({job_.settings.mark});
     Job job = job_;
+    job.settings.rules = RulesIn(surroundings);
     job.on_end = [&](Context& t, const TestEnd* end) {
       if (end != nullptr) ending.end = *end;
       ending.creations = t.creations();
@@ -151,7 +148,6 @@ class ControlRun {
   Job job_;
   const Entry& entry_;
   const Ending& observed_;
-  PodRules rules_;  // of the user's cluster
   cli::ClusterShape world_;
 };
 

@@ -29,7 +29,7 @@ struct Control {
   std::vector<Creation> creations = {};  // as the reference has stored them
 };
 
-// Call it only in a worker whose test has ended, because it replaces the process's rules for pods and its test image.
+// Call it only in a worker whose test has ended, because it turns off the process's mutant.
 // `release` is the minor version of the user's cluster.
 Control RunControl(const Job& job, const Entry& entry, int64_t release, const Surroundings& surroundings,
                    const Ending& observed);

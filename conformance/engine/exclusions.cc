@@ -69,7 +69,8 @@ Exclusions FindExclusions(fixtures::Cluster& cluster, const std::vector<const En
                                  .level = admission.level == "privileged" ? "" : admission.level,
                                  .slow = findings.shape.slow,
                                  .disruptive = findings.shape.allow_disruptive,
-                                 .limit = findings.apis.missing.empty() ? kUsualRehearsal : kCompleteRehearsal});
+                                 .limit = findings.apis.missing.empty() ? kUsualRehearsal : kCompleteRehearsal,
+                                 .image = findings.shape.image});
   }
   if (!is_administrator) {
     Permissions needed;

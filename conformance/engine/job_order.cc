@@ -1,61 +1,89 @@
 #include "conformance/engine/job_order.h"
 
 #include <algorithm>
+#include <deque>
+#include <map>
+
+#include "fixtures/backends/cluster/waiting.h"
 
 namespace kp::cli {
+namespace {
 
-JobOrder::JobOrder(const Plan& plan, BackendHost& host) : plan_(plan), host_(host) {
-  for (size_t i = 0; i < plan.jobs.size(); ++i) {
-    if (plan.jobs[i].host == &host) jobs_.push_back(i);
+using fixtures::Backend;
+
+class JobOrder : public conformance::JobScheduler {
+ public:
+  explicit JobOrder(std::function<std::string(size_t)> key) : key_(std::move(key)) {}
+
+  // The jobs that share nothing come last, because their small batches let the workers end at about the same time.
+  void Add(const Jobs& added) override {
+    std::map<std::string, std::vector<size_t>> groups;
+    for (const auto& [job, entry] : added) groups[key_(job)].push_back(job);
+    keys_.clear();
+    for (const auto& [key, jobs] : groups) {
+      for (const size_t job : jobs) keys_[job] = jobs.size() > 1 ? key : "";
+      waiting_.insert(waiting_.end(), jobs.begin(), jobs.end());
+    }
+    std::stable_partition(waiting_.begin(), waiting_.end(), [this](size_t job) { return !KeyOf(job).empty(); });
   }
+
+  std::optional<size_t> Next() override {
+    if (waiting_.empty()) return std::nullopt;
+    const size_t job = waiting_.front();
+    waiting_.pop_front();
+    return job;
+  }
+
+  const std::string& KeyOf(size_t job) const { return keys_.at(job); }
+
+ private:
+  const std::function<std::string(size_t)> key_;
+  std::deque<size_t> waiting_;
+  std::map<size_t, std::string> keys_;  // of the jobs that were added last
+};
+
+}  // namespace
+
+Schedule BackendHost::MakeSchedule(const ScheduleRequest& request) { return InPlanOrder(request, *this); }
+
+Schedule InPlanOrder(const ScheduleRequest& request, const BackendHost& host, SharedStart shared) {
+  constexpr int64_t kBatchesPerWorker = 4;
+  // Simulated time is all work, while in real time a test mostly waits.
+  const bool is_simulated = host.backend() == Backend::kSim;
+  const int workers = request.workers > 0 ? request.workers : (is_simulated ? 1 : 4) * Cores();
+  const int64_t jobs = std::ranges::count(request.plan.jobs, &host, &PlannedJob::host) * request.plan.seeds;
+  const auto order = std::make_shared<JobOrder>(std::move(shared.key));
+  shared.key = [order](size_t job) { return order->KeyOf(job); };
+  shared.batch = static_cast<size_t>(std::clamp<int64_t>(jobs / workers / kBatchesPerWorker, 4, 200));
+  return {order,
+          {.workers = workers,
+           .compute = is_simulated,
+           .batch = is_simulated ? kWorldsOfAProcess : 1,
+           .shared = std::move(shared)}};
 }
 
-std::optional<size_t> JobOrder::Next() {
-  if (waiting_.empty() && planned_seeds_ < plan_.seeds) PlanNextSeed();
-  if (waiting_.empty()) return std::nullopt;
-  const size_t job = waiting_.front();
-  waiting_.pop_front();
-  return job;
-}
-
-// The jobs that share nothing come last, because their small batches let the workers end at about the same time.
-void JobOrder::PlanNextSeed() {
-  const size_t offset = static_cast<size_t>(planned_seeds_++) * plan_.jobs.size();
-  std::map<std::string, std::vector<size_t>> groups;
-  for (const size_t job : jobs_) {
-    const PlannedJob planned = plan_.At(offset + job);
-    groups[host_.StartKey(planned.job, *planned.entry)].push_back(offset + job);
-  }
-  keys_.clear();
-  for (const auto& [key, jobs] : groups) {
-    for (const size_t job : jobs) keys_[job] = jobs.size() > 1 ? key : "";
-    waiting_.insert(waiting_.end(), jobs.begin(), jobs.end());
-  }
-  std::stable_partition(waiting_.begin(), waiting_.end(), [this](size_t job) { return !keys_.at(job).empty(); });
-}
-
-SharedStart JobOrder::SharedStarts(int workers) {
-  constexpr size_t kBatchesPerWorker = 4;
-  const size_t count = jobs_.size() * static_cast<size_t>(plan_.seeds);
-  const auto prepare = [this](size_t job) {
-    const PlannedJob planned = plan_.At(job);
-    host_.Prepare(planned.job, *planned.entry);
+Schedule AtPaceOf(const std::shared_ptr<conformance::GuestRun>& guest, const ScheduleRequest& request,
+                  const BackendHost& host) {
+  constexpr int kWorkers = 14;  // The cluster sets the pace, not this machine.
+  guest->Begin(EntriesOf(request.plan, host), request.selection, request.hooks);
+  if (guest->has_outage()) request.hooks.save_results();
+  const auto poll = [guest, waiting = std::make_shared<std::optional<fixtures::Waiting>>()] {
+    waiting->emplace(guest->DescribeWait());
+    return guest->Poll();
   };
-  return {.key = [this](size_t job) { return keys_.at(job); },
-          .prepare = prepare,
-          .batch = std::clamp<size_t>(count / static_cast<size_t>(workers) / kBatchesPerWorker, 4, 200)};
+  // Some tests on local processes start clusters of their own.
+  const int workers = kWorkers + (host.backend() == Backend::kProcess ? 2 * Cores() : 0);
+  return {guest, {.workers = request.workers > 0 ? request.workers : workers, .poll = poll}};
 }
 
-// Simulated time is all work; in real time a test mostly waits.
-int WorkersFor(BackendHost& host, const ClusterShape& shape, int wanted) {
-  constexpr int kGuestWorkers = 14;  // the cluster sets the pace, not this machine
-  if (host.OneAtATime()) return 1;
-  if (wanted > 0) return wanted;
-  // Each test has its own cluster then, and stock components that restart keep a core busy.
-  if (shape.stock.given() && (shape.faults || !shape.experiment.empty())) return Cores();
-  const bool is_remote = host.backend() == fixtures::Backend::kRemote;
-  if (host.Guest() != nullptr) return is_remote ? kGuestWorkers : kGuestWorkers + 2 * Cores();
-  return host.backend() == fixtures::Backend::kSim ? Cores() : 4 * Cores();
+ClusterFacts WithHealth(ClusterFacts facts, const std::shared_ptr<conformance::GuestRun>& guest,
+                        const BackendHost& host) {
+  if (guest == nullptr) return facts;
+  facts.outages = guest->Outages(host.name());
+  facts.is_blocked = [guest](const conformance::Entry& entry) { return guest->IsBlocked(entry); };
+  facts.health = guest->health();
+  facts.load = guest->summary();
+  return facts;
 }
 
 }  // namespace kp::cli

@@ -1,39 +1,39 @@
-// The order in which one backend runs the jobs of a plan: seed by seed, and within a seed grouped by the cluster that
-// they start from. Starting a simulated cluster takes twice as long as the average test.
+// The two ways to schedule the jobs of a backend: in the order of the plan, or at the pace of a real cluster.
 #pragma once
 
-#include <deque>
-#include <map>
-#include <optional>
-#include <string>
+#include <functional>
+#include <memory>
 #include <vector>
 
 #include "conformance/engine/conform_plan.h"
+#include "conformance/guest/guest_run.h"
 #include "fixtures/user/processes/job_pool.h"
 
 namespace kp::cli {
 
-class JobOrder {
- public:
-  JobOrder(const Plan& plan, BackendHost& host);
-
-  // Returns an index of the plan.
-  std::optional<size_t> Next();
-  // For the pool that calls Next. It refers to this object.
-  SharedStart SharedStarts(int workers);
-
- private:
-  void PlanNextSeed();
-
-  const Plan& plan_;
-  BackendHost& host_;
-  std::vector<size_t> jobs_;  // of the first seed
-  int planned_seeds_ = 0;
-  std::deque<size_t> waiting_;
-  std::map<size_t, std::string> keys_;  // of the current seed's jobs
+struct ScheduleRequest {
+  const Plan& plan;
+  const std::vector<const conformance::Entry*>& selection;
+  int workers = 0;  // The number that the user has asked for, or 0.
+  conformance::GuestRun::Hooks hooks;
 };
 
-// The number of the host's jobs that run at once. `wanted` is that of --jobs, or 0.
-int WorkersFor(BackendHost& host, const ClusterShape& shape, int wanted);
+struct Schedule {
+  std::shared_ptr<conformance::JobScheduler> scheduler;
+  JobPoolOptions pool;                       // Without `poll`, the scheduler holds no job back.
+  std::function<void()> before_job = [] {};  // Renews what a worker inherits, such as credentials.
+};
+
+// Jobs run seed by seed, and within a seed grouped by the key of `shared`, because starting a simulated cluster takes
+// twice as long as the average test.
+Schedule InPlanOrder(const ScheduleRequest& request, const BackendHost& host, SharedStart shared = {});
+
+// `guest` decides when each job may start. This begins its measurements, and may check the cluster's health.
+Schedule AtPaceOf(const std::shared_ptr<conformance::GuestRun>& guest, const ScheduleRequest& request,
+                  const BackendHost& host);
+
+// Adds what `guest` has found out about the health of the host's cluster. It may be null.
+ClusterFacts WithHealth(ClusterFacts facts, const std::shared_ptr<conformance::GuestRun>& guest,
+                        const BackendHost& host);
 
 }  // namespace kp::cli

@@ -9,14 +9,10 @@
 
 namespace kp::cli {
 
-// In the worker: runs the job; the result as text.
+// In the worker: runs the job, and returns its report as text.
 std::string RunAndPrint(const PlannedJob& planned);
 
-// In the parent. A job that gave no result failed, with its last words; `crashed` tells that from a verdict.
-struct EndedJob {
-  reports::TestResult result;
-  bool crashed = false;
-};
-EndedJob ResultOfEnd(const conformance::Job& job, JobEnd end);
+// In the parent. A job that has sent no report has failed, with its last words.
+conformance::JobReport ReportOfEnd(const conformance::Job& job, JobEnd end);
 
 }  // namespace kp::cli

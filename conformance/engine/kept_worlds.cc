@@ -27,8 +27,7 @@ Result<std::vector<KeptWorld>> ParseWorlds(std::string_view text) {
 }
 
 Plan PlanWorlds(const std::vector<KeptWorld>& worlds, const std::vector<const conformance::Entry*>& entries,
-                const std::vector<conformance::Behaviour>& behaviours,
-                const std::vector<std::unique_ptr<BackendHost>>& hosts) {
+                const std::vector<conformance::Behaviour>& behaviours, const Hosts& hosts) {
   Plan plan;
   for (const KeptWorld& world : worlds) {
     const auto entry = std::ranges::find(entries, world.id, &conformance::Entry::id);

@@ -19,7 +19,6 @@ Result<std::vector<KeptWorld>> ParseWorlds(std::string_view text);
 
 // Each world with its own seed alone. `entries` has those that were selected; worlds of others are left out.
 Plan PlanWorlds(const std::vector<KeptWorld>& worlds, const std::vector<const conformance::Entry*>& entries,
-                const std::vector<conformance::Behaviour>& behaviours,
-                const std::vector<std::unique_ptr<BackendHost>>& hosts);
+                const std::vector<conformance::Behaviour>& behaviours, const Hosts& hosts);
 
 }  // namespace kp::cli

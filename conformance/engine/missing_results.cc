@@ -1,9 +1,9 @@
 #include "conformance/engine/missing_results.h"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
-#include "conformance/guest/guest_run.h"
 #include "reports/conformance_claim.h"
 
 namespace kp::cli {
@@ -15,21 +15,24 @@ constexpr char kUnfinished[] = "the run ended before this test could finish";
 
 }  // namespace
 
-void AddUnplanned(const std::vector<std::string>& ids, RunRecord& run) {
-  for (const std::string& id : ids) {
+void AddUnplanned(const std::vector<const conformance::Entry*>& entries, RunRecord& run) {
+  for (const conformance::Entry* entry : entries) {
     for (const std::string& backend : run.backends) {
-      run.results.push_back({.id = id, .backend = backend, .seed = run.seed, .message = kUnfinished});
+      run.results.push_back({.id = entry->id, .backend = backend, .seed = run.seed, .message = kUnfinished});
     }
   }
 }
 
 void AddUnfinished(const Plan& plan, const std::vector<int>& ended, RunRecord& run) {
+  std::map<const BackendHost*, ClusterFacts> facts;
   for (size_t i = 0; i < plan.jobs.size(); ++i) {
     const int seeds = ended.empty() ? 0 : ended[i];
     if (seeds == plan.seeds) continue;
     reports::TestResult result = conformance::ResultOf(plan.At(i + static_cast<size_t>(seeds) * plan.jobs.size()).job);
-    const conformance::GuestRun* guest = plan.jobs[i].host->Guest();
-    result.message = guest != nullptr && guest->WasBlocked(i) ? "not run, because the cluster is broken" : kUnfinished;
+    const BackendHost* host = plan.jobs[i].host;
+    if (!facts.contains(host)) facts[host] = host->Facts();
+    result.message =
+        facts[host].is_blocked(*plan.jobs[i].entry) ? "not run, because the cluster is broken" : kUnfinished;
     if (plan.seeds > 1) {
       result.message += " (" + std::to_string(plan.seeds - seeds) + " of " + std::to_string(plan.seeds) + " seeds)";
     }
@@ -51,11 +54,6 @@ void AddOutage(reports::TestResult outage, RunRecord& run) {
                             .when = "its components are checked one by one",
                             .then = "this component does its work"});
   run.results.push_back(std::move(outage));
-}
-
-void AddOutages(BackendHost& host, RunRecord& run) {
-  if (host.Guest() == nullptr) return;
-  for (reports::TestResult& outage : host.Guest()->Outages(host.name())) AddOutage(std::move(outage), run);
 }
 
 }  // namespace kp::cli

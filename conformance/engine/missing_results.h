@@ -9,12 +9,11 @@
 namespace kp::cli {
 
 // For a run that has ended before it had a plan.
-void AddUnplanned(const std::vector<std::string>& ids, reports::RunRecord& run);
+void AddUnplanned(const std::vector<const conformance::Entry*>& entries, reports::RunRecord& run);
 // One result for each test, however many of its seeds are left. `ended` has the number of finished seeds of each job,
 // or is empty.
 void AddUnfinished(const Plan& plan, const std::vector<int>& ended, reports::RunRecord& run);
-// A failure for each broken component that the host has found.
-void AddOutages(BackendHost& host, reports::RunRecord& run);
+// Adds the failure of a component, with a note about the behaviour that it stands for.
 void AddOutage(reports::TestResult outage, reports::RunRecord& run);
 
 // By ID, except that outages keep their order, in which causes come before their effects.

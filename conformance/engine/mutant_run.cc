@@ -16,6 +16,7 @@ namespace kp::cli {
 
 using chaos::Mutant;
 using conformance::Entry;
+using conformance::JobReport;
 using reports::Outcome;
 
 namespace {
@@ -36,7 +37,7 @@ void AddOnce(std::vector<std::string>& list, std::string_view text) {
 }
 
 // Some properties hold by stopping the process.
-bool StopsAsItShould(const PlannedJob& planned, const EndedJob& ended) {
+bool StopsAsItShould(const PlannedJob& planned, const JobReport& ended) {
   const properties::Property* property = properties::FindProperty(planned.job.behaviour.id);
   return property != nullptr && !property->stops.empty() && ended.crashed &&
          ended.result.message.find(property->stops) != std::string::npos;
@@ -235,13 +236,13 @@ std::string MutantRun::Work(size_t task) const {
 }
 
 void MutantRun::Take(size_t task, JobEnd end) {
-  const EndedJob ended = ResultOfEnd(tasks_[task].planned.job, std::move(end));
+  const JobReport ended = ReportOfEnd(tasks_[task].planned.job, std::move(end));
   progress_.Ended(false, env_.Now());
   if (tasks_[task].trial) return TakeTrial(*tasks_[task].trial, ended);
   TakeComparison(tasks_[task].planned, ended);
 }
 
-void MutantRun::TakeTrial(size_t trial, const EndedJob& ended) {
+void MutantRun::TakeTrial(size_t trial, const JobReport& ended) {
   MutantRow& row = matrix_.rows[trials_[trial].mutant];
   ++row.tried;
   if (ended.result.outcome != Outcome::kFail) return;
@@ -263,11 +264,15 @@ void MutantRun::TakeTrial(size_t trial, const EndedJob& ended) {
   progress_.Expect(1);
 }
 
-void MutantRun::TakeComparison(const PlannedJob& planned, const EndedJob& ended) {
+void MutantRun::TakeComparison(const PlannedJob& planned, const JobReport& ended) {
   const JobKey key = {planned.job.behaviour.name(), planned.job.seed, planned.host};
   const bool sound = sound_[key] = ended.result.outcome == Outcome::kPass || StopsAsItShould(planned, ended);
   const std::vector<Suspicion> waiting = std::exchange(suspicions_[key], {});
-  if (!sound) return progress_.Say("left out because it also fails without a mutant: " + planned.job.recipe);
+  if (!sound) {
+    return progress_.Say("left out because it also fails without a mutant: " + planned.job.behaviour.name() +
+                         " (seed " + std::to_string(planned.job.seed) +
+                         (planned.host->shape().faults ? ", under faults)" : ")"));
+  }
   for (const Suspicion& suspicion : waiting) Note(suspicion);
 }
 

@@ -74,8 +74,8 @@ class MutantRun {
   std::optional<size_t> Next();
   std::string Work(size_t task) const;
   void Take(size_t task, JobEnd end);
-  void TakeTrial(size_t trial, const EndedJob& ended);
-  void TakeComparison(const PlannedJob& planned, const EndedJob& ended);
+  void TakeTrial(size_t trial, const conformance::JobReport& ended);
+  void TakeComparison(const PlannedJob& planned, const conformance::JobReport& ended);
   void Note(const Suspicion& suspicion);
   void NameIdle();
   bool IsKilled(const MutantRow& row) const;
@@ -85,8 +85,8 @@ class MutantRun {
   runtime::posix::PosixEnv env_;
   JobPool pool_;
   Progress progress_;
-  std::vector<std::unique_ptr<BackendHost>> plain_;
-  std::vector<std::unique_ptr<BackendHost>> faulted_;
+  Hosts plain_;
+  Hosts faulted_;
   std::unique_ptr<BackendHost> properties_;
   std::unique_ptr<BackendHost> one_seed_;  // of a property, to see it hold without the mutant
   std::vector<const conformance::Entry*> entries_;

@@ -5,10 +5,10 @@
 
 #include "chaos/api/component_doors.h"
 #include "chaos/faults/nemesis.h"
-#include "conformance/engine/backend_host.h"
 #include "conformance/engine/clean_up.h"
 #include "conformance/engine/container_lacks.h"
 #include "conformance/engine/fault_tally.h"
+#include "conformance/engine/job_order.h"
 #include "conformance/guest/guest_run.h"
 #include "fixtures/backends/processes/process_ingress.h"
 #include "fixtures/backends/start_cluster.h"
@@ -18,7 +18,6 @@
 #include "reference/containers/host_features.h"
 #include "reference/containers/kernel/cgroup.h"
 #include "reference/containers/kernel/interruption.h"
-#include "reports/replay_command.h"
 
 namespace kp::cli {
 
@@ -59,26 +58,29 @@ Status TryIpv6() {
 
 class ProcessHost : public BackendHost {
  public:
-  explicit ProcessHost(const ClusterShape& shape) : shape_(shape) {}
+  explicit ProcessHost(const ClusterShape& shape) : BackendHost(fixtures::Backend::kProcess, shape) {
+    if (shape.traced)
+      facts_.remarks = "containers run without namespaces here, and have no " + std::string(containers::kLacksOfTraced);
+  }
 
-  fixtures::Backend backend() const override { return fixtures::Backend::kProcess; }
-  Status Start() override {
+  Status Start(const std::vector<const Entry*>&) override {
     auto cluster = fixtures::StartCluster<fixtures::ProcessCluster>(OptionsFor(shape_.members, shape_.nodes));
     if (!cluster.ok()) return cluster.status();
     shared_ = std::move(*cluster);
+    facts_.server = shared_->ServerIdentity() + (shape_.traced ? ", containers without namespaces" : "");
     // Under faults every test has its own cluster, and is expected to be slow.
     if (!stock_.any() || shape_.faults || experiment_) return Status::Ok();
-    guest_.emplace(*shared_, conformance::GuestOptions{.mark = DrawMark(shared_->env().random()),
-                                                       .interrupted = containers::IsInterrupted,
-                                                       .is_disposable = true,
-                                                       .has_own_cluster =
-                                                           [this](const Entry& entry) {
-                                                             return NeedsOwnCluster(entry) || NeedsMoreFamilies(entry);
-                                                           },
-                                                       .most_own_clusters = 4 * StartSlots()});
+    shared_settings_.mark = DrawMark(shared_->env().random());
+    const auto has_own_cluster = [this](const Entry& entry) {
+      return NeedsOwnCluster(entry) || NeedsMoreFamilies(entry);
+    };
+    guest_ = std::make_shared<conformance::GuestRun>(*shared_, shared_settings_,
+                                                     conformance::GuestOptions{.interrupted = containers::IsInterrupted,
+                                                                               .is_disposable = true,
+                                                                               .has_own_cluster = has_own_cluster,
+                                                                               .most_own_clusters = 4 * StartSlots()});
     return Status::Ok();
   }
-  conformance::GuestRun* Guest() override { return guest_ ? &*guest_ : nullptr; }
   Capabilities Offers(const Entry& entry) const override {
     Capabilities offers = {{"nodes", std::max<int64_t>(shape_.nodes, NeededNodes(entry))},
                            {"members", shape_.members},
@@ -117,19 +119,28 @@ class ProcessHost : public BackendHost {
     }
     return offers;
   }
-  Status Look() override {
+  Status Survey() override {
     Result<fixtures::StockOptions> stock = shape_.stock.Resolve();
     if (!stock.ok()) return stock.status();
     stock_ = *std::move(stock);
+    // Bundled components beside stock ones may hide a known deviation, so a mix is a version of its own.
+    const bool is_whole = std::ranges::includes(stock_.components, fixtures::StockControlPlane());
+    if (stock_.any()) facts_.version = stock_.release.version.substr(1) + (is_whole ? "" : "+mixed");
     return ReadExperimentOf(shape_, experiment_);
   }
-  // On a busy machine a stock component may lose its Lease and exit. The cluster starts it again only while it is
-  // pumped.
-  void Renew() override {
-    if (stock_.any()) shared_->posix_env().RunFor(1ms);
-    if (dual_stack_ != nullptr) dual_stack_->posix_env().RunFor(1ms);
+  Schedule MakeSchedule(const ScheduleRequest& request) override {
+    Schedule schedule = guest_ ? AtPaceOf(guest_, request, *this) : InPlanOrder(request, *this);
+    // Each test has its own cluster then, and stock components that restart keep a core busy.
+    if (stock_.any() && !guest_ && request.workers == 0) schedule.pool.workers = Cores();
+    // On a busy machine a stock component may lose its Lease and exit. The cluster starts it again only while it is
+    // pumped.
+    schedule.before_job = [this] {
+      if (stock_.any()) shared_->posix_env().RunFor(1ms);
+      if (dual_stack_ != nullptr) dual_stack_->posix_env().RunFor(1ms);
+    };
+    return schedule;
   }
-  TestResult Run(const Job& job, const Entry& entry) override {
+  conformance::JobReport Run(const Job& job, const Entry& entry) override {
     if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
     if (NeedsOwnCluster(entry) || (NeedsMoreFamilies(entry) && dual_stack_ == nullptr))
       return RunAlone(job, entry, OwnOptionsFor(entry, shape_.members, shape_.nodes));
@@ -167,38 +178,7 @@ class ProcessHost : public BackendHost {
     }
     return LackOfContainers(entry.id, {shape_.traced, has_groups_});
   }
-  std::string Remarks() const override {
-    if (!shape_.traced) return "";
-    return "containers run without namespaces here, and have no " + std::string(containers::kLacksOfTraced);
-  }
-  std::string ServerIdentity() const override {
-    if (!shared_) return "";
-    return shared_->ServerIdentity() + (shape_.traced ? ", containers without namespaces" : "");
-  }
-  // Bundled components beside stock ones may hide a known deviation, so a mix is a version of its own.
-  std::string ServerVersion() const override {
-    if (!stock_.any()) return "";
-    const bool whole = std::ranges::includes(stock_.components, fixtures::StockControlPlane());
-    return stock_.release.version.substr(1) + (whole ? "" : "+mixed");
-  }
-  std::string RecipeFlags() const override {
-    const ClusterShape usual;
-    std::string flags = "--backend process";
-    for (const std::string& word : shape_.stock.Words()) flags += " " + reports::ShellWord(word);
-    if (!shape_.etcd_binary.empty()) flags += " --etcd " + reports::ShellWord(shape_.etcd_binary);
-    if (shape_.apiservers != usual.apiservers) flags += " --apiservers " + std::to_string(shape_.apiservers);
-    if (shape_.faults) flags += " --faults";
-    if (!shape_.experiment.empty()) flags += " --experiment " + reports::ShellWord(shape_.experiment);
-    if (shape_.slow) flags += " --slow";
-    if (shape_.real_containers) flags += " --real-containers";
-    if (!shape_.cni.empty()) flags += " --cni " + reports::ShellWord(shape_.cni);
-    if (shape_.members != (shape_.faults ? 3 : usual.members)) flags += " --members " + std::to_string(shape_.members);
-    if (shape_.ip_family != usual.ip_family) flags += " --ip-family " + shape_.ip_family;
-    if (shape_.nodes != usual.nodes) flags += " --nodes " + std::to_string(shape_.nodes);
-    if (!shape_.etcd_servers.empty()) flags += " --etcd-servers " + reports::ShellWord(shape_.etcd_servers);
-    if (shape_.release != usual.release) flags += " --emulated-version 1." + std::to_string(shape_.release);
-    return flags;
-  }
+  ClusterFacts Facts() const override { return WithHealth(facts_, guest_, *this); }
 
  private:
   // A cluster of a test's own.
@@ -301,7 +281,6 @@ class ProcessHost : public BackendHost {
     return cli::RunUnderExperiment(*experiment_, **started, api.get(), job);
   }
 
-  ClusterShape shape_;
   fixtures::StockOptions stock_;
   std::optional<chaos::Experiment> experiment_;
   const bool has_groups_ = !containers::FindWritableHierarchies().empty();
@@ -309,7 +288,8 @@ class ProcessHost : public BackendHost {
   std::unique_ptr<fixtures::ProcessCluster> shared_;
   std::unique_ptr<fixtures::ProcessCluster> dual_stack_;
   bool has_tried_dual_stack_ = false;
-  std::optional<conformance::GuestRun> guest_;  // with stock components
+  conformance::TestSettings shared_settings_ = settings_;  // Only tests on the shared cluster get a mark.
+  std::shared_ptr<conformance::GuestRun> guest_;           // with stock components
 };
 
 }  // namespace

@@ -16,11 +16,10 @@ namespace {
 
 class PropertyHost : public BackendHost {
  public:
-  explicit PropertyHost(int seeds) : seeds_(seeds) {}
+  explicit PropertyHost(int seeds) : BackendHost(fixtures::Backend::kSim, {}), seeds_(seeds) {}
 
-  fixtures::Backend backend() const override { return fixtures::Backend::kSim; }
   conformance::Capabilities Offers(const Entry&) const override { return {}; }
-  TestResult Run(const Job& job, const Entry&) override {
+  conformance::JobReport Run(const Job& job, const Entry&) override {
     const Property& property = *properties::FindProperty(job.behaviour.id);
     TestResult result = conformance::ResultOf(job);
     const int seeds = seeds_ > 0 ? seeds_ : property.seeds;
@@ -32,8 +31,6 @@ class PropertyHost : public BackendHost {
     reports::Settle(result, claim.Needs("seeds were tried", {.count = seeds}));
     return result;
   }
-  std::string ServerIdentity() const override { return "kubeproof, its cores"; }
-  std::string RecipeFlags() const override { return ""; }
 
  private:
   int seeds_;
@@ -51,7 +48,6 @@ PlannedJob PlanProperty(std::string_view id, uint64_t first_seed, BackendHost& h
   job.behaviour.id = property->id;
   job.backend = host.name();
   job.seed = first_seed;
-  job.recipe = "kubeproof tool properties --only " + std::string(id) + " --seed " + std::to_string(first_seed);
   return {job, &none, &host};
 }
 

@@ -8,9 +8,8 @@
 #include <cstring>
 #include <map>
 
-#include "conformance/guest/guest_run.h"
+#include "conformance/engine/job_order.h"
 #include "conformance/note.h"
-#include "conformance/test_image.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/mutant.h"
@@ -19,7 +18,6 @@
 #include "reference/runtime/subprocess/subprocess.h"
 #include "reports/literal_text.h"
 #include "reports/render.h"
-#include "reports/replay_command.h"
 
 namespace kp::cli {
 namespace {
@@ -90,29 +88,28 @@ void AddToCatalogue(const reports::BehaviourNote& note, conformance::Catalogue& 
 
 class PythonHost : public BackendHost {
  public:
-  PythonHost(const PythonTests& tests, BackendHost& underlying, const ClusterShape& shape)
-      : tests_(tests), underlying_(underlying), shape_(shape) {}
+  PythonHost(const PythonTests& tests, const BackendHost& underlying, const std::string& directory)
+      : BackendHost(underlying.backend(), underlying.shape()),
+        tests_(tests),
+        underlying_(underlying),
+        directory_(Absolute(directory)) {}
 
-  Backend backend() const override { return underlying_.backend(); }
-  const BackendHost* Underlying() const override { return &underlying_; }
   conformance::Capabilities Offers(const Entry&) const override { return {}; }
-  // Tests that are written for pytest may use the same cluster-scoped names.
-  bool OneAtATime() const override { return backend() != Backend::kSim; }
-  void ReportTo(const std::string& directory) override { directory_ = Absolute(directory); }
-  std::string ServerIdentity() const override { return ""; }
-  std::string RecipeFlags() const override {
-    return underlying_.RecipeFlags() + " --tests " + reports::ShellWord(Join(tests_.paths(), ","));
+  Schedule MakeSchedule(const ScheduleRequest& request) override {
+    Schedule schedule = InPlanOrder(request, *this);
+    // Tests that are written for pytest may use the same cluster-scoped names.
+    if (backend() != Backend::kSim) schedule.pool.workers = 1;
+    return schedule;
   }
 
-  TestResult Run(const Job& job, const Entry& entry) override {
+  conformance::JobReport Run(const Job& job, const Entry& entry) override {
     TestResult result = conformance::ResultOf(job);
-    if (const conformance::GuestRun* guest = underlying_.Guest(); guest != nullptr && guest->IsBlocked(entry)) {
+    const ClusterFacts cluster = underlying_.Facts();
+    if (cluster.is_blocked(entry)) {
       result.message = "not run, because the cluster is broken";
       return result;
     }
-    const Result<Invitation> invitation = underlying_.Invite();
-    const PytestEnd end =
-        invitation.ok() ? RunPytest(job, *invitation) : PytestEnd{.output = invitation.status().message()};
+    const PytestEnd end = RunPytest(job, cluster);
     const Result<reports::RunRecord> answer = reports::ParseJson(end.answer);
     if (!answer.ok() || answer->results.size() != 1) {
       result.outcome = Outcome::kInconclusive;
@@ -129,38 +126,37 @@ class PythonHost : public BackendHost {
   }
 
  private:
-  PytestEnd RunPytest(const Job& job, const Invitation& invitation) const {
-    const MemoryFile kubeconfig(invitation.kubeconfig);
+  PytestEnd RunPytest(const Job& job, const ClusterFacts& cluster) const {
+    const Result<std::string> access = cluster.is_external ? cluster.kubeconfig() : Result<std::string>(std::string());
+    if (!access.ok()) return {.output = access.status().message()};
+    const MemoryFile kubeconfig(*access);
     std::vector<std::string> arguments = {"--kubeproof-backend=" + job.backend, "--kubeproof-report=" + directory_,
                                           "--kubeproof-seed=" + std::to_string(job.seed)};
     std::map<std::string, std::string> environment;
-    if (backend() == Backend::kRemote) {
+    if (cluster.is_external) {
       environment["KUBECONFIG"] = kubeconfig.path();  // for a test with a client of its own
       arguments.push_back("--kubeproof-kubeconfig=" + kubeconfig.path());
-      if (!shape_.image.empty()) arguments.push_back("--kubeproof-image=" + shape_.image);
+      if (shape_.image.is_named) arguments.push_back("--kubeproof-image=" + shape_.image.name);
       if (shape_.allow_disruptive) arguments.emplace_back("--kubeproof-allow-disruptive");
     } else if (backend() == Backend::kProcess) {
-      const std::vector<std::string> stock = shape_.stock.Words();
-      for (size_t i = 0; i < stock.size(); i += 2) {
-        arguments.push_back("--kubeproof-" + stock[i].substr(2) + "=" + stock[i + 1]);
-      }
+      if (shape_.stock.given()) arguments.push_back("--kubeproof-kubernetes=" + shape_.stock.kubernetes);
+      if (!shape_.stock.names.empty()) arguments.push_back("--kubeproof-stock=" + Join(shape_.stock.names, ","));
       if (shape_.real_containers) arguments.emplace_back("--kubeproof-real-containers");
     }
     arguments.insert(arguments.end(), tests_.paths().begin(), tests_.paths().end());
-    const api::Value request =
-        api::Obj({{"test", job.behaviour.variant},
-                  {"file", job.behaviour.file},
-                  {"survey", api::Arr({invitation.server, invitation.mark, invitation.lack_of_nodes})},
-                  {"namespace_labels", shape_.namespace_labels},
-                  {"pod_patch", shape_.pod_patch},
-                  {"image_login", conformance::TestImageLogin()}});
+    const api::Value request = api::Obj({{"test", job.behaviour.variant},
+                                         {"file", job.behaviour.file},
+                                         {"survey", api::Arr({cluster.is_external ? cluster.server : "",
+                                                              underlying_.settings().mark, cluster.lack_of_nodes})},
+                                         {"namespace_labels", shape_.namespace_labels},
+                                         {"pod_patch", shape_.pod_patch},
+                                         {"image_login", shape_.image.login}});
     return AskPytest(arguments, request, environment);
   }
 
   const PythonTests& tests_;
-  BackendHost& underlying_;
-  ClusterShape shape_;
-  std::string directory_;
+  const BackendHost& underlying_;
+  const std::string directory_;
 };
 
 }  // namespace
@@ -188,17 +184,24 @@ Status PythonTests::Collect(const std::vector<std::string>& paths) {
   return Status::Ok();
 }
 
-void PythonTests::AddToPlan(const std::vector<const Entry*>& entries, const ClusterShape& shape, SeedRange seeds,
-                            std::vector<std::unique_ptr<BackendHost>>& hosts, Plan& plan) const {
+void PythonTests::AddToPlan(const std::vector<const Entry*>& entries, const std::string& directory, SeedRange seeds,
+                            Hosts& hosts, Plan& plan) const {
   if (tests_.empty()) return;
-  std::vector<std::unique_ptr<BackendHost>> own;
-  for (const auto& host : hosts) own.push_back(std::make_unique<PythonHost>(*this, *host, shape));
+  Hosts own;
+  for (const auto& host : hosts) own.push_back(std::make_unique<PythonHost>(*this, *host, directory));
   for (const Test& test : tests_) {
     if (std::ranges::count(entries, test.entry.id, &Entry::id) == 0) continue;
     std::vector<conformance::Behaviour> bodies;
     if (test.entry.untested.empty()) bodies.push_back({.id = test.entry.id, .variant = test.name, .file = test.file});
     Plan part = MakePlan({&test.entry}, bodies, own, seeds);
-    for (TestResult& settled : part.settled) settled.test = test.name;
+    for (TestResult& settled : part.settled) {
+      settled.test = test.name;
+      const Job job{.behaviour = {.id = test.entry.id, .variant = test.name},
+                    .backend = settled.backend,
+                    .seed = settled.seed,
+                    .settings = own.front()->settings()};
+      settled.recipe = own.front()->shape().replay_command(job);
+    }
     std::ranges::move(part.jobs, std::back_inserter(plan.jobs));
     std::ranges::move(part.settled, std::back_inserter(plan.settled));
   }

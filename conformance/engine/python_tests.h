@@ -31,9 +31,9 @@ class PythonTests {
   const std::vector<std::string>& paths() const { return paths_; }
 
   // Adds the jobs of the tests whose behaviours are among `entries`. They get hosts of their own, which are appended to
-  // `hosts`. The plan and the hosts refer to this object.
-  void AddToPlan(const std::vector<const conformance::Entry*>& entries, const ClusterShape& shape, SeedRange seeds,
-                 std::vector<std::unique_ptr<BackendHost>>& hosts, Plan& plan) const;
+  // `hosts`. The plan and the hosts refer to this object. `directory` is that of the run's report.
+  void AddToPlan(const std::vector<const conformance::Entry*>& entries, const std::string& directory, SeedRange seeds,
+                 Hosts& hosts, Plan& plan) const;
 
  private:
   std::vector<std::string> paths_;

@@ -46,7 +46,7 @@ void AddQuickEvidence(const ClusterShape& shape, const conformance::HealthReport
   if (!health.outages.empty()) return;
   for (const std::string& limit : health.limits) claim.Limit(limit);
   // The consent covers neither a check that did not take place, nor an image or address that the user has named.
-  if (shape.allow_no_pods && health.nodes == 0 && shape.image.empty() && shape.reach.empty() &&
+  if (shape.allow_no_pods && health.nodes == 0 && !shape.image.is_named && shape.reach.empty() &&
       health.has_taken_place) {
     for (const std::string& gap : health.gaps) claim.Limit(gap);
     claim.Limit("no node was checked");

@@ -7,8 +7,6 @@
 #include "conformance/engine/sim_host.h"
 #include "conformance/guest/footprint.h"
 #include "conformance/guest/guest_run.h"
-#include "conformance/guest/pod_rules.h"
-#include "conformance/test_image.h"
 #include "fixtures/backends/start_cluster.h"
 #include "fixtures/user/processes/job_pool.h"
 #include "reference/api/schema.h"
@@ -29,7 +27,6 @@ struct Rehearsal {
   conformance::Job job;
   ClusterShape world;
   std::string start_key;
-  std::string level;
 };
 
 struct Rehearsed {
@@ -71,6 +68,9 @@ Rehearsed FromText(std::string_view text) {
 std::vector<Rehearsal> PlanRehearsals(const std::vector<const Entry*>& entries, const RehearsalOptions& options) {
   std::multimap<std::string_view, conformance::Behaviour> tests;
   for (const conformance::Behaviour& test : conformance::RegisteredBehaviours()) tests.emplace(test.id, test);
+  const conformance::TestSettings settings{.mark = kRehearsalMark,
+                                           .image = {.is_named = options.image.is_named, .login = options.image.login},
+                                           .rules = {.enabled = true, .level = options.level}};
   std::vector<Rehearsal> rehearsals;
   for (const Entry* entry : entries) {
     const int64_t last = conformance::MinorRelease(entry->until).value_or(kNewestRelease);
@@ -80,8 +80,8 @@ std::vector<Rehearsal> PlanRehearsals(const std::vector<const Entry*>& entries, 
         static_cast<int>(std::clamp<int64_t>(std::min(options.release, last), kOldestRelease, kNewestRelease));
     api::RegistryOf(world.release);  // otherwise each worker would parse the schemas
     for (auto [test, end] = tests.equal_range(entry->id); test != end; ++test) {
-      const conformance::Job job{.behaviour = test->second, .backend = "sim", .mark = kRehearsalMark};
-      rehearsals.push_back({entry, job, world, MakeSimHost(world)->StartKey(job, *entry), options.level});
+      const conformance::Job job{.behaviour = test->second, .backend = "sim", .settings = settings};
+      rehearsals.push_back({entry, job, world, SimStartKey(world, *entry, job)});
     }
   }
   std::ranges::stable_sort(rehearsals, {}, &Rehearsal::start_key);
@@ -96,10 +96,6 @@ std::unique_ptr<fixtures::SimCluster> StartWorld(const Rehearsal& rehearsal) {
 }
 
 Rehearsed Play(const Rehearsal& rehearsal, fixtures::SimCluster& world, const RecordingCluster::Options& options) {
-  // The choices for the user's nodes do not suit the simulated ones. This process is a worker.
-  conformance::UsePodRules({.enabled = true, .level = rehearsal.level});
-  conformance::UseTestImage(std::string(conformance::kBundledImage));
-  conformance::UseTestNodes({});
   RecordingCluster cluster(world, options);
   conformance::Footprint footprint({options.mark, /*shares=*/!conformance::RunsPods(*rehearsal.entry)});
   conformance::Disturbance none;

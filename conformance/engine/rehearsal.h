@@ -17,6 +17,7 @@ struct RehearsalOptions {
   bool disruptive = false;
   Duration limit{};
   bool keeps_writes = false;
+  conformance::ImageSettings image = {};  // of the run; the simulated nodes run the bundled image in its place
 };
 
 // The demands of each behaviour, by its ID. A behaviour is missing if one of its tests crashed, or had not ended within

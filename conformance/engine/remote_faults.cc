@@ -92,24 +92,24 @@ Status RemoteFaults::Open(fixtures::Cluster& cluster, const ClusterShape& shape)
   return Status::Ok();
 }
 
-TestResult RemoteFaults::Run(const conformance::GuestRun& guest, const conformance::Job& job,
-                             const conformance::Entry& entry, fixtures::Cluster& cluster) const {
+conformance::JobReport RemoteFaults::Run(const conformance::GuestRun& guest, const conformance::Job& job,
+                                         const conformance::Entry& entry, fixtures::Cluster& cluster) const {
   DrawnFaults::Options options{run_->number, StableHash(job.behaviour.name(), job.seed), IdleTargetsOf(entry)};
-  TestResult result;
-  std::vector<std::pair<Time, Time>> disturbed;
+  conformance::JobReport report;
+  TestResult& result = report.result;
   std::map<std::string, int> injected;
   std::map<std::string, int> met;
   // A fault that begins amid requests shows most. A test that has passed without meeting one runs again.
   for (const DrawnFaults::Timing timing : {DrawnFaults::Timing::kAtOnce, DrawnFaults::Timing::kBefore}) {
     DrawnFaults faults(cluster, menu_, options);
-    result = guest.Run(job, cluster, DisturbanceBy(faults, timing));
+    result = guest.Run(job, cluster, DisturbanceBy(faults, timing)).result;
     for (const DrawnFaults::Round& round : faults.rounds()) {
-      disturbed.emplace_back(round.began, round.ended);
+      report.disturbances.emplace_back(round.began, round.ended);
       if (round.span) ++injected[round.name];
       if (faults.WasMet(round)) ++met[round.name];
       if (!round.problem.empty()) result.news.push_back(round.name + " did not go as planned: " + round.problem);
     }
-    if (!faults.trouble().empty()) conformance::NoteLostRecovery(result, faults.trouble());
+    report.lost_recovery = faults.trouble();
     if (result.outcome != reports::Outcome::kPass || !met.empty()) break;
     ++options.seed;
   }
@@ -117,8 +117,7 @@ TestResult RemoteFaults::Run(const conformance::GuestRun& guest, const conforman
     for (const auto& [name, count] : counts)
       result.timeline.push_back({{}, std::string(object), name, std::to_string(count)});
   }
-  for (const auto& [from, to] : disturbed) conformance::NoteDisturbance(result, from, to);
-  return result;
+  return report;
 }
 
 Status RemoteFaults::Close(fixtures::Cluster& cluster) {

@@ -10,6 +10,7 @@
 #include "chaos/experiments/runner/faults/experiment_journal.h"
 #include "chaos/experiments/runner/stop_listener.h"
 #include "conformance/engine/backend_host.h"
+#include "conformance/guest/guest_run.h"
 
 namespace kp::cli {
 
@@ -23,8 +24,8 @@ class RemoteFaults {
   // interrupts this process while `cluster` is pumped, and `chaos clean` runs if the process dies.
   Status Open(fixtures::Cluster& cluster, const ClusterShape& shape);
   // In a worker.
-  reports::TestResult Run(const conformance::GuestRun& guest, const conformance::Job& job,
-                          const conformance::Entry& entry, fixtures::Cluster& cluster) const;
+  conformance::JobReport Run(const conformance::GuestRun& guest, const conformance::Job& job,
+                             const conformance::Entry& entry, fixtures::Cluster& cluster) const;
   // In the parent, when no worker is left: withdraws all orders, and deletes the journal.
   Status Close(fixtures::Cluster& cluster);
 

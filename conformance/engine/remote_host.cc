@@ -3,15 +3,14 @@
 #include <optional>
 
 #include "conformance/engine/add_on_survey.h"
-#include "conformance/engine/backend_host.h"
 #include "conformance/engine/clean_up.h"
 #include "conformance/engine/cluster_survey.h"
 #include "conformance/engine/exclusions.h"
+#include "conformance/engine/job_order.h"
 #include "conformance/engine/lease_keeper.h"
 #include "conformance/engine/left_out.h"
 #include "conformance/engine/quick_run.h"
 #include "conformance/engine/remote_faults.h"
-#include "conformance/engine/remote_flags.h"
 #include "conformance/engine/remote_offers.h"
 #include "conformance/engine/server_diagnosis.h"
 #include "conformance/engine/set_aside.h"
@@ -21,7 +20,6 @@
 #include "conformance/guest/image_probe.h"
 #include "conformance/guest/pod_rules.h"
 #include "conformance/guest/refusal.h"
-#include "conformance/test_image.h"
 #include "fixtures/backends/cluster/waiting.h"
 #include "fixtures/backends/start_cluster.h"
 #include "fixtures/user/kubeconfig/kubeconfig_login.h"
@@ -39,6 +37,8 @@ using conformance::Job;
 using conformance::RunsPods;
 using containers::IsInterrupted;
 using reports::TestResult;
+
+constexpr char kProbes[] = "the probes of admission, the test image and the add-ons";
 
 // How long a server may be away before a run gives it up.
 constexpr Duration kAway = 30s;
@@ -65,22 +65,23 @@ reports::Lack NoPods(const reports::Lack& refusal) {
 
 class RemoteHost : public BackendHost {
  public:
-  explicit RemoteHost(const ClusterShape& shape) : shape_(shape) {
+  explicit RemoteHost(const ClusterShape& shape) : BackendHost(fixtures::Backend::kRemote, shape) {
     options_.renew = [this] {
       login_->Refused();
       return login_->LogIn();
     };
-    conformance::UsePodRules({.enabled = true, .patch = shape.pod_patch});
+    settings_.namespace_labels = shape.namespace_labels;
+    settings_.rules = {.enabled = true, .patch = shape.pod_patch};
+    facts_.is_external = true;
+    facts_.kubeconfig = [this] { return login_->ForPrograms(); };
   }
   ~RemoteHost() override {
     // A run that could not start has no clean-up, and no fault either.
     if (faults_ && observed_ && !has_cleaned_up_) (void)faults_->Close(*observed_);
-    conformance::UsePodRules({});
   }
 
-  fixtures::Backend backend() const override { return fixtures::Backend::kRemote; }
-
-  Status Look() override {
+  Status Survey() override {
+    const fixtures::Waiting waiting("the API server to answer the survey of the cluster");
     if (Status read = ReadKubeconfig(); !read.ok()) return read;
     options_.nodes = 0;  // counted, which tells a stranger
     options_.capabilities = {"identities"};
@@ -89,9 +90,9 @@ class RemoteHost : public BackendHost {
     auto cluster = Connect();
     if (!cluster.ok()) return cluster.status();
     mark_ = DrawMark((*cluster)->env().random());
-    const Result<ClusterSurvey> survey = SurveyCluster(**cluster);
+    const Result<ClusterSurvey> survey = SurveyCluster(**cluster, settings_);
     if (!survey.ok()) return survey.status();
-    identity_ = survey->Identity();
+    facts_.server = survey->Identity();
     options_.no_impersonation = survey->no_impersonation;
     options_.no_credentials = survey->no_credentials;
     dual_stack_ = survey->dual_stack;
@@ -106,29 +107,23 @@ class RemoteHost : public BackendHost {
       release_.AddServer((*other)->ServerIdentity());
     }
     apis_ = SurveyApis(**cluster, release_.served());
-    introduction_ = survey->ToText();
-    if (const std::string text = release_.ToText(); !text.empty()) introduction_ += "\n" + text;
-    introduction_ += "\neverything that the tests create has " + mark_ +
-                     " in its name; if the run is killed, clean up with: " + CleanUpCommand();
+    facts_.introduction = survey->ToText();
+    if (const std::string text = release_.ToText(); !text.empty()) facts_.introduction += "\n" + text;
+    facts_.introduction += "\neverything that the tests create has " + mark_ +
+                           " in its name; if the run is killed, clean up with: " + shape_.clean_up_command(mark_);
     return shape_.faults ? LookForFaults(**cluster) : Status::Ok();
   }
 
-  std::string Introduction() const override { return introduction_; }
-
-  void Expect(const std::vector<const Entry*>& planned) override { planned_ = planned; }
-
-  Status Preview() override {
-    auto cluster = Connect();
-    if (!cluster.ok()) return cluster.status();
-    is_preview_ = true;
-    Survey(**cluster, "");
-    return Status::Ok();
-  }
-
   // A look at what the cluster's own rules make of the tests' namespaces and pods.
-  Status Start() override {
+  Status Start(const std::vector<const Entry*>& planned) override {
+    const fixtures::Waiting waiting(kProbes);
+    planned_ = planned;
     auto cluster = Connect();
     if (!cluster.ok()) return cluster.status();
+    if (shape_.dry_run) {
+      SurveyAdmissionAndRights(**cluster, "");
+      return Status::Ok();
+    }
     observed_ = std::move(*cluster);
     lease_.emplace(*observed_, mark_, [this] { return Connect(); });
     if (Status opened = faults_ ? faults_->Open(*observed_, shape_) : Status::Ok(); !opened.ok()) return opened;
@@ -145,8 +140,7 @@ class RemoteHost : public BackendHost {
       NewGuest();  // its namespace was made before the rules were known
       return false;
     };
-    if (Status rules = conformance::LearnPodRules(*observed_, mark_, shape_.namespace_labels, is_broken); !rules.ok())
-      return rules;
+    if (Status rules = conformance::LearnPodRules(*observed_, settings_, is_broken); !rules.ok()) return rules;
     // Before anything else that would wait for a broken component.
     is_broken_ = shape_.quick && guest_->FindOutage();
     if (is_broken_ && BlamesAllKubelets(guest_->health()) &&
@@ -154,105 +148,67 @@ class RemoteHost : public BackendHost {
       is_broken_ = guest_->FindOutage();
     }
     if (is_broken_) return Status::Ok();
-    conformance::Context context(*observed_, "admission", observed_->env().random().Next());
-    context.KeepToOwn(mark_, shape_.namespace_labels);
+    conformance::Context context(*observed_, "admission", observed_->env().random().Next(), settings_);
     try {
       (void)context.ns();
-      const api::Value spec = conformance::TestPodSpec(api::Arr({conformance::TestContainer("c", {})}))
+      const api::Value spec = settings_.image.PodSpec(api::Arr({settings_.image.Container("c", {})}))
                                   .With("nodeSelector", api::Obj({{"kubeproof.test/no-node", "has-this"}}));
-      const api::Value pod =
-          conformance::FitProbePod(api::Obj({{"metadata", api::Obj({{"name", "look"}})}, {"spec", spec}}));
+      const api::Value pod = settings_.Fit(api::Obj({{"metadata", api::Obj({{"name", "look"}})}, {"spec", spec}}));
       admission_ = conformance::ChangesByAdmission(pod, context.MustCreate(client::kPods, pod));
     } catch (const conformance::TestEnd& end) {
       is_broken_ = end.IsTimeout() && guest_->FindOutage();
       // Tests in Python report this themselves, as they do under pytest.
       if (!context.HasNamespace() && !is_broken_) return planned_.empty() ? Status::Ok() : NoNamespace(end.message);
     }
-    if (!is_broken_) Survey(*observed_, context.ns());
+    if (!is_broken_) SurveyAdmissionAndRights(*observed_, context.ns());
     return Status::Ok();
   }
 
-  std::string DiagnoseStop() override { return IsInterrupted() ? "" : DiagnoseApiServer(options_.client); }
+  std::string Diagnose() override { return IsInterrupted() ? "" : DiagnoseApiServer(options_.client); }
 
-  std::string Remarks() const override {
-    std::vector<std::string> remarks;
-    if (!apis_.down.empty()) remarks.push_back("the cluster is broken, so no test can run: " + apis_.Outage());
-    if (!apis_.missing.empty()) {
-      remarks.push_back(std::string(kNotServed) + Join({apis_.missing.begin(), apis_.missing.end()}, ", "));
-    }
-    for (const std::string& remark :
-         {exclusions_.remark, admitted_.ToText(), image_remark_, conformance::CurrentPodRules().fallback}) {
-      if (!remark.empty()) remarks.push_back(remark);
-    }
-    if (is_preview_) {
-      remarks.emplace_back(
-          "a dry run creates no namespace or pod, so it does not try the test image or look for add-ons");
-    }
-    if (!admission_.empty()) {
-      remarks.push_back(
-          "admission on this cluster changes pods: " + Join(admission_, ", ") +
-          "\n  tests that depend on these fields may be left out; --namespace-labels may exempt the tests");
-    }
-    if (image_ && !image_->selector.is_null()) {
-      remarks.push_back("the tests' pods run on " + std::to_string(image_->nodes) + " nodes of " +
-                        image_->selector["kubernetes.io/os"].str() + "/" +
-                        image_->selector["kubernetes.io/arch"].str() + "; " + conformance::TestImage() +
-                        " does not run on the other nodes: " + image_->others);
-    }
-    return Join(remarks, "\n");
+  ClusterFacts Facts() const override {
+    ClusterFacts facts = WithHealth(facts_, guest_, *this);
+    facts.remarks = Remarks();
+    facts.version = release_.version();
+    facts.release = release_;
+    facts.left_out = {AllOffers(), more_nodes_};
+    if (faults_) facts.limits = faults_->menu().limits;
+    if (options_.nodes == 0) facts.lack_of_nodes = more_nodes_;
+    return facts;
   }
 
-  std::string DescribeLeftOut(const std::vector<TestResult>& results) const override {
-    return LeftOut(results, {AllOffers(), more_nodes_});
-  }
-  std::vector<std::string> Limits() const override {
-    return faults_ ? faults_->menu().limits : std::vector<std::string>();
-  }
-  bool OneAtATime() const override { return shape_.faults; }
-  const ClusterRelease* Release() const override { return &release_; }
   Capabilities Offers(const Entry&) const override { return AllOffers(); }
 
   std::optional<reports::Lack> Lacks(const Entry& entry) override {
+    const fixtures::Waiting waiting(kProbes);
     if (shape_.faults && !conformance::IsGenerated(entry.id))
       return "with --faults, only properties and histories run on your cluster";
-    if ((shape_.quick && is_broken_) || is_stopped_ || (!apis_.down.empty() && !is_preview_)) return std::nullopt;
-    if (auto lack = is_preview_ ? std::nullopt : LackOfImage(entry)) return lack;
+    if ((shape_.quick && is_broken_) || is_stopped_ || (!apis_.down.empty() && !shape_.dry_run)) return std::nullopt;
+    if (auto lack = shape_.dry_run ? std::nullopt : LackOfImage(entry)) return lack;
     if (const auto found = exclusions_.reasons.find(entry.id); found != exclusions_.reasons.end()) return found->second;
-    if (is_preview_) return std::nullopt;
+    if (shape_.dry_run) return std::nullopt;
     return add_ons_.Lacks(entry, [this](std::string_view add_on) -> std::optional<std::string> {
       auto cluster = Connect();
       if (!cluster.ok()) return std::nullopt;
-      conformance::Context context(**cluster, "add-ons", (*cluster)->env().random().Next());
-      context.KeepToOwn(mark_, shape_.namespace_labels);
+      conformance::Context context(**cluster, "add-ons", (*cluster)->env().random().Next(), settings_);
       return conformance::LackOfAddOn(context, add_on, image_ ? image_->selector : api::Value());
     });
   }
 
-  // The image is tried when the first test wants it.
-  std::optional<reports::Lack> LackOfImage(const Entry& entry) {
-    if (!RunsPods(entry)) return std::nullopt;
-    if (admitted_.pod_refusal) return NoPods(*admitted_.pod_refusal);
-    if (!image_) image_ = ChooseImage();
-    if (const reports::Lack lack = NoPods({image_->reason, image_->trouble}); lack.reason != reports::Reason::kNoPods)
-      return lack;
-    if (!image_->trouble.empty()) {
-      return reports::Lack(reports::Reason::kNoImage,
-                           "the nodes cannot run " + conformance::TestImage() + ": " + image_->trouble);
-    }
-    const int64_t needed = Needed(entry, "nodes");
-    if (image_->selector.is_null() || needed <= image_->nodes) return std::nullopt;
-    return "needs " + std::to_string(needed) + " nodes of a platform that the test image supports";
+  Schedule MakeSchedule(const ScheduleRequest& request) override {
+    Schedule schedule = AtPaceOf(guest_, request, *this);
+    if (shape_.faults) schedule.pool.workers = 1;
+    schedule.before_job = [this] { (void)LogIn(); };  // The job logs in again, and reports the error.
+    return schedule;
   }
 
-  // An error is the job's to tell: it asks again.
-  void Renew() override { (void)LogIn(); }
-
-  TestResult Run(const Job& job, const Entry& entry) override {
-    // A test that needs no running pod can keep commands that busybox lacks. This process runs only that test.
-    if (shape_.image.empty() && !RunsPods(entry)) conformance::UseTestImage(std::string(conformance::kBundledImage));
-    // What is about the scheduler's choice runs no pods, and has all nodes.
+  conformance::JobReport Run(const Job& job, const Entry& entry) override {
+    Job own = job;
+    // A test that needs no running pod can keep commands that busybox lacks.
+    if (!shape_.image.is_named && !RunsPods(entry)) own.settings.image.name = conformance::kBundledImage;
+    // What is about the scheduler's choice runs no pods, and has all nodes. This process runs only that test.
     if (image_ && RunsPods(entry) && !image_->selector.is_null()) {
-      conformance::UseTestNodes(image_->selector);
+      own.settings.image.nodes = image_->selector;
       options_.nodes = image_->nodes;
     }
     auto cluster = Connect();
@@ -263,28 +219,21 @@ class RemoteHost : public BackendHost {
       result.message = "the cluster is lost: " + cluster.status().message();
       return result;
     }
-    Job own = job;
-    own.mark = mark_;
-    own.namespace_labels = shape_.namespace_labels;
     conformance::ExaminedTest test(entry, release_.served().value_or(kNewestRelease), admitted_.level, guest_->site());
+    conformance::JobReport report;
     const auto run = [&](const Job& each) {
-      return faults_ ? faults_->Run(*guest_, each, entry, **cluster) : guest_->Run(each, **cluster);
+      report = faults_ ? faults_->Run(*guest_, each, entry, **cluster) : guest_->Run(each, **cluster);
+      return report.result;
     };
-    return lease_->Checked(test.Run(own, run), **cluster);
+    report.result = lease_->Checked(test.Run(own, run), **cluster);
+    return report;
   }
 
-  Result<Invitation> Invite() const override {
-    const Result<std::string> kubeconfig = login_->ForPrograms();
-    if (!kubeconfig.ok()) return kubeconfig.status();
-    return Invitation{*kubeconfig, mark_, identity_, options_.nodes == 0 ? more_nodes_ : ""};
-  }
-
-  conformance::GuestRun* Guest() override { return guest_ ? &*guest_ : nullptr; }
-
-  Status CleanUp(Duration patience) override {
+  Status CleanUp() override {
     has_cleaned_up_ = true;
     const Status closed = faults_ && observed_ ? faults_->Close(*observed_) : Status::Ok();
-    const Status removed = RemoveObjects(patience);
+    // A broken cluster may never finish deleting.
+    const Status removed = RemoveObjects(shape_.quick && guest_ && guest_->has_outage() ? 10s : kTimeToGo);
     if (lease_ && !removed.ok()) lease_->Release();
     if (closed.ok() || removed.ok()) return closed.ok() ? removed : closed;
     return {closed.code(), closed.message() + "\n" + removed.message()};
@@ -299,15 +248,55 @@ class RemoteHost : public BackendHost {
     return end->left.empty() ? DescribeSpared(*end, mark) : Left(Join(end->left, ", ") + " still there");
   }
 
-  std::string ServerIdentity() const override { return identity_; }
-  std::string ServerVersion() const override { return release_.version(); }
-  std::string RecipeFlags() const override { return RemoteReplayFlags(shape_); }
-
  private:
+  std::string Remarks() const {
+    std::vector<std::string> remarks;
+    if (!apis_.down.empty()) remarks.push_back("the cluster is broken, so no test can run: " + apis_.Outage());
+    if (!apis_.missing.empty()) {
+      remarks.push_back(std::string(kNotServed) + Join({apis_.missing.begin(), apis_.missing.end()}, ", "));
+    }
+    for (const std::string& remark :
+         {exclusions_.remark, admitted_.ToText(), image_remark_, settings_.rules.fallback}) {
+      if (!remark.empty()) remarks.push_back(remark);
+    }
+    if (shape_.dry_run) {
+      remarks.emplace_back(
+          "a dry run creates no namespace or pod, so it does not try the test image or look for add-ons");
+    }
+    if (!admission_.empty()) {
+      remarks.push_back(
+          "admission on this cluster changes pods: " + Join(admission_, ", ") +
+          "\n  tests that depend on these fields may be left out; --namespace-labels may exempt the tests");
+    }
+    if (image_ && !image_->selector.is_null()) {
+      remarks.push_back("the tests' pods run on " + std::to_string(image_->nodes) + " nodes of " +
+                        image_->selector["kubernetes.io/os"].str() + "/" +
+                        image_->selector["kubernetes.io/arch"].str() + "; " + settings_.image.name +
+                        " does not run on the other nodes: " + image_->others);
+    }
+    return Join(remarks, "\n");
+  }
+
+  // The image is tried when the first test wants it.
+  std::optional<reports::Lack> LackOfImage(const Entry& entry) {
+    if (!RunsPods(entry)) return std::nullopt;
+    if (admitted_.pod_refusal) return NoPods(*admitted_.pod_refusal);
+    if (!image_) image_ = ChooseImage();
+    if (const reports::Lack lack = NoPods({image_->reason, image_->trouble}); lack.reason != reports::Reason::kNoPods)
+      return lack;
+    if (!image_->trouble.empty()) {
+      return reports::Lack(reports::Reason::kNoImage,
+                           "the nodes cannot run " + settings_.image.name + ": " + image_->trouble);
+    }
+    const int64_t needed = Needed(entry, "nodes");
+    if (image_->selector.is_null() || needed <= image_->nodes) return std::nullopt;
+    return "needs " + std::to_string(needed) + " nodes of a platform that the test image supports";
+  }
+
   Status LookForFaults(fixtures::Cluster& cluster) {
     Result<chaos::FaultMenu> menu = chaos::SurveyFaults(cluster);
     if (!menu.ok()) return {menu.status().code(), "--faults: " + menu.status().message()};
-    introduction_ += "\n" + faults_.emplace(std::move(*menu)).menu().ToText();
+    facts_.introduction += "\n" + faults_.emplace(std::move(*menu)).menu().ToText();
     options_.capabilities.insert("apiserver");  // a test gets its namespace before its first fault
     return Status::Ok();
   }
@@ -317,19 +306,17 @@ class RemoteHost : public BackendHost {
     if (!cluster.ok()) return Left(cluster.status().message());
     const auto left = RemoveLeftovers(**cluster, mark_, patience, IsInterrupted);
     if (!left.ok()) return Left(left.status().message());
-    // What nobody waits for goes by itself.
-    const bool gone = left->empty() || patience == Duration(0);
-    return gone ? Status::Ok() : Left(Join(*left, ", ") + " still there");
+    return left->empty() ? Status::Ok() : Left(Join(*left, ", ") + " still there");
   }
 
   void NewGuest() {
-    guest_.emplace(*observed_, conformance::GuestOptions{.mark = mark_,
-                                                         .namespace_labels = shape_.namespace_labels,
-                                                         .interrupted = IsInterrupted,
-                                                         .is_quick = shape_.quick,
-                                                         .reach = ReachTargets(shape_, observed_->env().disk()),
-                                                         .reuses_namespaces = !shape_.fresh_namespaces,
-                                                         .has_faults = shape_.faults});
+    guest_ = std::make_shared<conformance::GuestRun>(
+        *observed_, settings_,
+        conformance::GuestOptions{.interrupted = IsInterrupted,
+                                  .is_quick = shape_.quick,
+                                  .reach = ReachTargets(shape_, observed_->env().disk()),
+                                  .reuses_namespaces = !shape_.fresh_namespaces,
+                                  .has_faults = shape_.faults});
   }
 
   Capabilities AllOffers() const {
@@ -340,20 +327,18 @@ class RemoteHost : public BackendHost {
   }
 
   // `ns` is a new test namespace, or "" in a preview.
-  void Survey(fixtures::Cluster& cluster, const std::string& ns) {
+  void SurveyAdmissionAndRights(fixtures::Cluster& cluster, const std::string& ns) {
     const fixtures::Waiting waiting("the survey of admission and of the user's permissions");
     const bool checks_exemption =
         std::ranges::any_of(planned_, [](const Entry* each) { return NeedsPodSecurity(*each); });
-    admitted_ = SurveyAdmission(cluster, {mark_, shape_.namespace_labels, ns, checks_exemption});
+    admitted_ = SurveyAdmission(cluster, {settings_, ns, checks_exemption});
     exclusions_ =
         FindExclusions(cluster, planned_, {shape_, release_, apis_, admitted_, ns.empty() ? mark_ + "-dry-run" : ns});
   }
 
-  std::string CleanUpCommand() const {
-    return "kubeproof conform " + KubeconfigFlags(shape_) + " --clean-up" + (mark_.empty() ? "" : "=" + mark_);
-  }
   Status Left(const std::string& why) const {
-    return {Code::kUnavailable, why + "; to delete the objects that the tests created, run: " + CleanUpCommand()};
+    return {Code::kUnavailable,
+            why + "; to delete the objects that the tests created, run: " + shape_.clean_up_command(mark_)};
   }
 
   Status ReadKubeconfig() {
@@ -384,16 +369,16 @@ class RemoteHost : public BackendHost {
 
   conformance::ImageProbe ChooseImage() {
     conformance::ImageProbe bundled = ProbeImage();
-    if (!shape_.image.empty() || !CannotPull(bundled.trouble) || IsInterrupted()) return bundled;
-    const std::string name = conformance::TestImage();
-    conformance::UseTestImage(kFallbackImage);
+    if (shape_.image.is_named || !CannotPull(bundled.trouble) || IsInterrupted()) return bundled;
+    const std::string name = settings_.image.name;
+    settings_.image.name = kFallbackImage;
     conformance::ImageProbe fallback = ProbeImage();
     if (fallback.trouble.empty()) {
       image_remark_ = "the tests use busybox, because the nodes do not have " + name + ": " + bundled.trouble;
       return fallback;
     }
     image_remark_ = "busybox was tried in place of the test image, and cannot run either: " + fallback.trouble;
-    conformance::UseTestImage(name);
+    settings_.image.name = name;
     return bundled;
   }
 
@@ -418,20 +403,20 @@ class RemoteHost : public BackendHost {
   // Some runtimes have no user but root, or no seccomp, and some images work only for root. Returns whether only
   // pods without a security context run, in which case the run keeps to those.
   bool FallBackToPlainPods(const std::string& trouble) {
-    const conformance::PodRules usual = conformance::CurrentPodRules();
+    const conformance::PodRules usual = settings_.rules;
     if (usual.omitted.Has(conformance::PodAspect::kSecurity) || IsInterrupted()) return false;
     conformance::PodRules plain =
         conformance::Omitting(usual, conformance::PodAspect::kSecurity, "no node could run the usual pods: " + trouble);
     if (usual.enforces_restricted) plain.level = "baseline";
     const auto try_with = [this](const conformance::PodRules& rules) {
-      conformance::UsePodRules(rules);
+      settings_.rules = rules;
       return TryImage(observed_->env().Now() + kFallbackPatience);
     };
     const conformance::ImageProbe probe = try_with(plain);
     const bool works = probe.has_run && probe.trouble.empty() && probe.broken.empty();
     // The usual pods may have failed only for a while, for example during a slow pull of the image.
     const bool is_needed = works && !try_with(usual).has_run;
-    conformance::UsePodRules(is_needed ? plain : usual);
+    settings_.rules = is_needed ? plain : usual;
     if (!is_needed) return false;
     NewGuest();  // its namespace and its findings are for the other pods
     return true;
@@ -440,8 +425,7 @@ class RemoteHost : public BackendHost {
   conformance::ImageProbe TryImage(std::optional<Time> deadline = std::nullopt) {
     auto cluster = Connect();
     if (!cluster.ok()) return {.trouble = cluster.status().message()};
-    conformance::Context context(**cluster, "image", (*cluster)->env().random().Next());
-    context.KeepToOwn(mark_, shape_.namespace_labels);
+    conformance::Context context(**cluster, "image", (*cluster)->env().random().Next(), settings_);
     try {
       return conformance::ProbeTestImage(
           context, [&] { return !IsInterrupted() && (!deadline || observed_->env().Now() < *deadline); });
@@ -450,14 +434,10 @@ class RemoteHost : public BackendHost {
     }
   }
 
-  ClusterShape shape_;
   std::optional<KubeconfigLogin> login_;
   fixtures::RemoteClusterOptions options_;
-  std::string mark_;
-  std::string identity_;
-  std::string introduction_;
+  std::string& mark_ = settings_.mark;
   bool dual_stack_ = false;
-  bool is_preview_ = false;
   std::string more_nodes_;
   ClusterRelease release_;
   ApiSurvey apis_;
@@ -469,7 +449,7 @@ class RemoteHost : public BackendHost {
   std::optional<conformance::ImageProbe> image_;
   std::unique_ptr<fixtures::RemoteCluster> observed_;  // the parent's connection
   std::optional<LeaseKeeper> lease_;
-  std::optional<conformance::GuestRun> guest_;
+  std::shared_ptr<conformance::GuestRun> guest_;
   std::optional<RemoteFaults> faults_;
   bool has_cleaned_up_ = false;
   bool is_broken_ = false;   // already at the start

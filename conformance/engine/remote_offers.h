@@ -1,4 +1,4 @@
-// The capabilities of a user's cluster that follow from the command line and the number of nodes.
+// The capabilities of a user's cluster that follow from the options and the number of nodes.
 #pragma once
 
 #include "conformance/engine/backend_host.h"

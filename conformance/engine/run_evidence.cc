@@ -8,7 +8,6 @@
 #include "conformance/engine/explorations.h"
 #include "conformance/engine/python_tests.h"
 #include "conformance/guest/guest_run.h"
-#include "conformance/guest/pod_rules.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/test_image.h"
 #include "reports/conformance_claim.h"
@@ -96,7 +95,7 @@ void AddPods(const ClusterShape& shape, const reports::RunRecord& run, reports::
   if (tests.left_out.empty()) return;
   const std::string text = std::to_string(tests.left_out.size()) + " with pods did not run, because " + tests.reason;
   // A user who names an image expects it to be used.
-  if (!shape.image.empty() && (tests.lack_image || tests.judged.empty())) {
+  if (shape.image.is_named && (tests.lack_image || tests.judged.empty())) {
     claim.Doubt(text);
   } else {
     needs_consent ? claim.Doubt(text + kWithoutThem) : claim.Limit(text);
@@ -196,7 +195,7 @@ void RunEvidence::Count(const TestResult& result) {
   passed_under_faults_ += met_faults ? 1 : 0;
 }
 
-reports::Claim RunEvidence::ClaimOf(const reports::RunRecord& run) const {
+reports::Claim RunEvidence::ClaimOf(const reports::RunRecord& run, const conformance::TestSettings& settings) const {
   reports::Claim claim =
       reports::ConformanceClaim(run, [](const TestResult& result) { return LacksPods(result) || IsSetAside(result); });
   AddPods(shape_, run, claim);
@@ -207,8 +206,8 @@ reports::Claim RunEvidence::ClaimOf(const reports::RunRecord& run) const {
   if (const auto count = std::ranges::count_if(run.results, IsSetAside); count > 0) {
     claim.Limit(std::to_string(count) + " failed in a way that the cluster's configuration explains");
   }
-  if (const std::string& fallback = conformance::CurrentPodRules().fallback; !fallback.empty()) claim.Limit(fallback);
-  if (shape_.image.empty() && conformance::IsBusybox(conformance::TestImage())) {
+  if (!settings.rules.fallback.empty()) claim.Limit(settings.rules.fallback);
+  if (!shape_.image.is_named && conformance::IsBusybox(settings.image.name)) {
     claim.Limit("pods ran busybox, because the nodes do not have the test image");
   }
   for (const std::string& add_on : shape_.required_add_ons) AddAddOn(add_on, run, claim);

@@ -13,8 +13,8 @@ class RunEvidence {
 
   // Takes the result of a test that has run, with its whole timeline.
   void Count(const reports::TestResult& result);
-  // `run` has all results, including those of tests that were left out.
-  reports::Claim ClaimOf(const reports::RunRecord& run) const;
+  // `run` has all results, including those of tests that were left out. `settings` are those that the tests had.
+  reports::Claim ClaimOf(const reports::RunRecord& run, const conformance::TestSettings& settings = {}) const;
 
  private:
   const ClusterShape& shape_;

@@ -5,9 +5,9 @@
 #include "chaos/api/component_doors.h"
 #include "chaos/faults/nemesis.h"
 #include "conformance/engine/fault_tally.h"
+#include "conformance/engine/job_order.h"
 #include "fixtures/backends/start_cluster.h"
 #include "reference/api/schema.h"
-#include "reports/replay_command.h"
 
 namespace kp::cli {
 
@@ -52,10 +52,10 @@ std::string KeyOfOptions(const fixtures::SimClusterOptions& options) {
 
 class SimHost : public BackendHost {
  public:
-  explicit SimHost(const ClusterShape& shape) : shape_(shape) {}
+  explicit SimHost(const ClusterShape& shape) : BackendHost(fixtures::Backend::kSim, shape) {}
 
-  fixtures::Backend backend() const override { return fixtures::Backend::kSim; }
-  Status Look() override {
+  Status Survey() override {
+    facts_.server = fixtures::SimulatedIdentity(shape_.release);
     api::RegistryOf(shape_.release);  // otherwise each worker would parse the schemas, and restore them after each test
     return ReadExperimentOf(shape_, experiment_);
   }
@@ -89,19 +89,25 @@ class SimHost : public BackendHost {
             {"simulated-runtime", 1},
             {"minor-release", shape_.release}};
   }
-  std::string StartKey(const Job& job, const Entry& entry) const override {
-    return SharesStart(shape_, entry) ? KeyOfOptions(SimOptions(shape_, entry, job)) : "";
-  }
-  void Prepare(const Job& job, const Entry& entry) override {
-    auto started = fixtures::StartCluster<fixtures::SimCluster>(SimOptions(shape_, entry, job));
-    prepared_key_ = StartKey(job, entry);
-    prepared_ = started.ok() ? *std::move(started) : nullptr;
+  Schedule MakeSchedule(const ScheduleRequest& request) override {
+    const auto key = [this, &plan = request.plan](size_t index) {
+      const PlannedJob planned = plan.At(index);
+      return SimStartKey(shape_, *planned.entry, planned.job);
+    };
+    // This starts the cluster in a worker, for the next call of Run. A job has the same result without it.
+    const auto prepare = [this, key, &plan = request.plan](size_t index) {
+      const PlannedJob planned = plan.At(index);
+      auto started = fixtures::StartCluster<fixtures::SimCluster>(SimOptions(shape_, *planned.entry, planned.job));
+      prepared_key_ = key(index);
+      prepared_ = started.ok() ? *std::move(started) : nullptr;
+    };
+    return InPlanOrder(request, *this, {key, prepare});
   }
 
-  TestResult Run(const Job& job, const Entry& entry) override {
+  conformance::JobReport Run(const Job& job, const Entry& entry) override {
     if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
     if (prepared_) {
-      CHECK(std::exchange(prepared_key_, "used") == StartKey(job, entry));
+      CHECK(std::exchange(prepared_key_, "used") == SimStartKey(shape_, entry, job));
       return RunInReadySim(*prepared_, shape_, entry, job);
     }
     Job attempt = job;
@@ -111,20 +117,6 @@ class SimHost : public BackendHost {
       TestResult result = RunInSim(cluster, shape_, entry, attempt);
       if (!shape_.faults || result.outcome != Outcome::kInconclusive || ++attempt.salt == kMostAttempts) return result;
     }
-  }
-  std::string ServerIdentity() const override { return fixtures::SimulatedIdentity(shape_.release); }
-  std::string RecipeFlags() const override {
-    const ClusterShape usual;
-    std::string flags = "--backend sim";
-    if (shape_.faults) flags += " --faults";
-    if (!shape_.experiment.empty()) flags += " --experiment " + reports::ShellWord(shape_.experiment);
-    if (shape_.members != (shape_.faults ? 3 : usual.members)) flags += " --members " + std::to_string(shape_.members);
-    if (shape_.tls == TlsChoice::kAlways) flags += " --tls always";
-    if (shape_.tls == TlsChoice::kNever) flags += " --tls never";
-    if (shape_.ip_family != usual.ip_family) flags += " --ip-family " + shape_.ip_family;
-    if (shape_.nodes != usual.nodes) flags += " --nodes " + std::to_string(shape_.nodes);
-    if (shape_.release != usual.release) flags += " --emulated-version 1." + std::to_string(shape_.release);
-    return flags;
   }
 
  private:
@@ -139,7 +131,6 @@ class SimHost : public BackendHost {
     return cli::RunUnderExperiment(*experiment_, **cluster, api.get(), job);
   }
 
-  ClusterShape shape_;
   std::optional<chaos::Experiment> experiment_;
   std::unique_ptr<fixtures::SimCluster> prepared_;
   std::string prepared_key_;
@@ -217,6 +208,10 @@ fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const Entry& e
   options.store_only = entry.area() == kStoreArea;
   options.release = shape.release;
   return options;
+}
+
+std::string SimStartKey(const ClusterShape& shape, const Entry& entry, const Job& job) {
+  return SharesStart(shape, entry) ? KeyOfOptions(SimOptions(shape, entry, job)) : "";
 }
 
 TestResult RunInSim(fixtures::SimCluster& cluster, const ClusterShape& shape, const Entry& entry, const Job& job) {

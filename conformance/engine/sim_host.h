@@ -11,6 +11,9 @@ namespace kp::cli {
 fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const conformance::Entry& entry,
                                        const conformance::Job& job);
 
+// Jobs with the same key, other than "", can start from the same cluster.
+std::string SimStartKey(const ClusterShape& shape, const conformance::Entry& entry, const conformance::Job& job);
+
 // Runs the job in `cluster`, with a nemesis where faults are asked for and the behaviour brings none of its own.
 reports::TestResult RunInSim(fixtures::SimCluster& cluster, const ClusterShape& shape, const conformance::Entry& entry,
                              const conformance::Job& job);

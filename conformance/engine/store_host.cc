@@ -1,76 +1,102 @@
-// A store of somebody else's: any server of the etcd v3 API, given by its endpoints.
-#include "conformance/engine/backend_host.h"
+// The hosts for the behaviours of the store alone, on a server of the etcd v3 API that is not ours.
+#include <algorithm>
+
+#include "conformance/engine/job_order.h"
 #include "fixtures/backends/start_cluster.h"
 
 namespace kp::cli {
+namespace {
 
 using conformance::Capabilities;
 using conformance::Entry;
 using conformance::Job;
-using reports::TestResult;
+using conformance::JobReport;
 
-namespace {
-
+// A store that is already running, given by its endpoints.
 class StoreHost : public BackendHost {
  public:
-  // `shape.etcd` makes sense: ParseConformOptions has seen to that.
-  explicit StoreHost(const ClusterShape& shape) : shape_(shape), options_(*shape.etcd.Resolve()) {
+  explicit StoreHost(const ClusterShape& shape)
+      : BackendHost(fixtures::Backend::kProcess, shape), options_(*shape.etcd) {
     options_.fast_time = shape.slow;
   }
 
-  fixtures::Backend backend() const override { return fixtures::Backend::kProcess; }
-  Status Look() override {
+  Status Survey() override {
     auto store = fixtures::StartCluster<fixtures::ForeignStore>(options_);
     if (!store.ok()) return store.status();
-    identity_ = (*store)->ServerIdentity();
-    version_ = (*store)->version();
-    Result<std::string> others = (*store)->OthersData();
+    facts_.server = (*store)->ServerIdentity();
+    facts_.version = (*store)->version();
+    const Result<std::string> others = (*store)->OthersData();
     if (!others.ok()) return others.status();
-    others_data_ = std::move(*others);
+    // Alarms, compactions and users are the whole store's.
+    may_disturb_ = others->empty() || shape_.allow_disruptive;
+    if (!may_disturb_) {
+      facts_.introduction =
+          facts_.server + " holds " + *others +
+          " of other clients: tests that could disrupt them are left out unless --allow-disruptive is given";
+    }
     return {};
   }
-  std::string Introduction() const override {
-    if (MayDisturb()) return "";
-    return identity_ + " holds " + others_data_ +
-           " of other clients: tests that could disrupt them are left out unless " + "--allow-disruptive is given";
-  }
   Capabilities Offers(const Entry&) const override {
-    Capabilities offers = {{"store", 1}, {"members", static_cast<int64_t>(options_.endpoints.size())}};
-    if (MayDisturb()) offers["alone"] = 1;
+    Capabilities offers = {{"store", 1}, {"members", std::ssize(options_.endpoints)}};
+    if (may_disturb_) offers["alone"] = 1;
     if (shape_.slow) offers["fast-time"] = 1;
     return offers;
   }
-  TestResult Run(const Job& job, const Entry&) override {
+  Schedule MakeSchedule(const ScheduleRequest& request) override {
+    Schedule schedule = InPlanOrder(request, *this);
+    schedule.pool.workers = 1;  // What a test does to the whole store must not meet another test.
+    return schedule;
+  }
+  JobReport Run(const Job& job, const Entry&) override {
     auto store = fixtures::StartCluster(options_);
-    if (!store.ok()) {
-      return FailedSetup(job, store.status().message());
-    }
+    if (!store.ok()) return FailedSetup(job, store.status().message());
     // The names of an earlier run may still be in use there.
     Job salted = job;
     salted.salt = (*store)->env().random().Next();
     return conformance::RunJob(salted, **store);
   }
-  bool OneAtATime() const override { return true; }
-  std::string ServerIdentity() const override { return identity_; }
-  std::string RecipeFlags() const override {
-    return "--area store " + shape_.etcd.ToFlags() + (shape_.slow ? " --slow" : "") +
-           (shape_.allow_disruptive ? " --allow-disruptive" : "");
-  }
-  std::string ServerVersion() const override { return version_; }
 
  private:
-  // Alarms, compactions and users are the whole store's.
-  bool MayDisturb() const { return others_data_.empty() || shape_.allow_disruptive; }
-
-  ClusterShape shape_;
   fixtures::ForeignStoreOptions options_;
-  std::string identity_;
-  std::string version_;
-  std::string others_data_;
+  bool may_disturb_ = false;
+};
+
+// A stock etcd, given by its binary. Each test has members of its own, which it may break.
+class EtcdHost : public BackendHost {
+ public:
+  explicit EtcdHost(const ClusterShape& shape) : BackendHost(fixtures::Backend::kProcess, shape) {}
+
+  Capabilities Offers(const Entry& entry) const override {
+    Capabilities offers = {{"store", 1}, {"alone", 1}, {"faults", 1}, {"members", MembersFor(entry)}};
+    if (shape_.slow) offers["fast-time"] = 1;
+    return offers;
+  }
+  // One member, for its version: a binary that does not run ends the run here.
+  Status Start(const std::vector<const Entry*>&) override {
+    auto cluster = fixtures::StartCluster<fixtures::StoreCluster>(
+        fixtures::StoreClusterOptions{.etcd = shape_.etcd_binary, .members = 1, .enclosed = false});
+    if (!cluster.ok()) return cluster.status();
+    facts_.server = (*cluster)->ServerIdentity();
+    facts_.version = (*cluster)->version();
+    return {};
+  }
+  JobReport Run(const Job& job, const Entry& entry) override {
+    auto cluster = fixtures::StoreCluster::StartAnywhere(
+        {.etcd = shape_.etcd_binary, .members = MembersFor(entry), .enclosed = BreaksByItself(entry)});
+    return cluster.ok() ? conformance::RunJob(job, **cluster) : FailedSetup(job, cluster.status().message());
+  }
+
+ private:
+  int MembersFor(const Entry& entry) const {
+    return std::max(shape_.members, static_cast<int>(Needed(entry, "members")));
+  }
 };
 
 }  // namespace
 
-std::unique_ptr<BackendHost> MakeStoreHost(const ClusterShape& shape) { return std::make_unique<StoreHost>(shape); }
+std::unique_ptr<BackendHost> MakeStoreHost(const ClusterShape& shape) {
+  if (shape.etcd) return std::make_unique<StoreHost>(shape);
+  return std::make_unique<EtcdHost>(shape);
+}
 
 }  // namespace kp::cli

@@ -34,10 +34,11 @@ conformance::Disturbance DisturbanceOf(chaos::UpgradeRounds& rounds) {
 
 class UpgradeHost : public BackendHost {
  public:
-  UpgradeHost(ClusterShape shape, std::unique_ptr<BackendHost> usual)
-      : shape_(std::move(shape)), usual_(std::move(usual)) {}
+  explicit UpgradeHost(std::unique_ptr<BackendHost> usual)
+      : BackendHost(usual->backend(), usual->shape()), usual_(std::move(usual)) {
+    facts_.server = KubernetesVersion(shape_.release) + " to " + KubernetesVersion(shape_.upgrade_to) + " of kubeproof";
+  }
 
-  fixtures::Backend backend() const override { return usual_->backend(); }
   conformance::Capabilities Offers(const Entry& entry) const override { return usual_->Offers(entry); }
 
   std::optional<reports::Lack> Lacks(const Entry& entry) override {
@@ -48,14 +49,14 @@ class UpgradeHost : public BackendHost {
     return conformance::NotApplicable(entry, name(), afterwards);
   }
 
-  TestResult Run(const Job& job, const Entry& entry) override {
+  conformance::JobReport Run(const Job& job, const Entry& entry) override {
     Job attempt = job;
     for (size_t first = 0;;) {
       const Result<std::unique_ptr<fixtures::Cluster>> cluster = MakeClusterFor(job, entry);
-      if (!cluster.ok()) return NoCluster(job, cluster.status().message());
+      if (!cluster.ok()) return FailedSetup(job, cluster.status().message());
       chaos::UpgradeRounds rounds(**cluster, shape_.release, shape_.upgrade_to,
                                   StableHash(job.behaviour.name(), job.seed) + first * kMostMoments + attempt.salt);
-      if (!rounds.SkipTo(first)) return NoCluster(job, "it is not healthy " + rounds.When());
+      if (!rounds.SkipTo(first)) return FailedSetup(job, "it is not healthy " + rounds.When());
       TestResult result = conformance::RunJob(attempt, **cluster, DisturbanceOf(rounds));
       if (result.outcome == Outcome::kInconclusive && ++attempt.salt < kMostMoments) continue;
       if (result.outcome == Outcome::kFail) result.message = rounds.When() + ": " + result.message;
@@ -65,16 +66,7 @@ class UpgradeHost : public BackendHost {
     }
   }
 
-  std::string ServerIdentity() const override {
-    return KubernetesVersion(shape_.release) + " to " + KubernetesVersion(shape_.upgrade_to) + " of kubeproof";
-  }
-  std::string RecipeFlags() const override {
-    return usual_->RecipeFlags() + " --upgrade-to " + chaos::ReleaseName(shape_.upgrade_to);
-  }
-
  private:
-  static TestResult NoCluster(const Job& job, const std::string& why) { return FailedSetup(job, why); }
-
   Result<std::unique_ptr<fixtures::Cluster>> MakeClusterFor(const Job& job, const Entry& entry) const {
     const fixtures::SimClusterOptions options = SimOptions(shape_, entry, job);
     if (backend() == fixtures::Backend::kSim) return fixtures::StartCluster(options);
@@ -86,14 +78,13 @@ class UpgradeHost : public BackendHost {
                                                                   .dual_stack = options.dual_stack});
   }
 
-  const ClusterShape shape_;
   const std::unique_ptr<BackendHost> usual_;
 };
 
 }  // namespace
 
-std::unique_ptr<BackendHost> MakeUpgradeHost(const ClusterShape& shape, std::unique_ptr<BackendHost> usual) {
-  return std::make_unique<UpgradeHost>(shape, std::move(usual));
+std::unique_ptr<BackendHost> MakeUpgradeHost(std::unique_ptr<BackendHost> usual) {
+  return std::make_unique<UpgradeHost>(std::move(usual));
 }
 
 }  // namespace kp::cli

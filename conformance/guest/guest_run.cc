@@ -9,7 +9,6 @@
 #include "conformance/explanation.h"
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/footprint.h"
-#include "conformance/test_image.h"
 #include "fixtures/backends/cluster/waiting.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -32,11 +31,6 @@ constexpr Duration kPatienceUnderLoad = 3min;
 constexpr Duration kQuickPatience = 40s;
 constexpr size_t kMostQuickNodes = 30;
 constexpr Duration kStuckAfter = 3min;
-// The object of the timeline entry by which a worker hands a namespace back.
-constexpr std::string_view kSpareEntry = "spare namespace";
-// Those by which it reports on its faults.
-constexpr std::string_view kDisturbanceEntry = "disturbance";
-constexpr std::string_view kLostRecoveryEntry = "lost recovery";
 
 bool NeedsCapability(const Entry& entry, std::string_view capability) {
   return std::ranges::any_of(entry.needs, [&](const Need& need) { return need.capability == capability; });
@@ -82,33 +76,21 @@ bool NeedsScheduler(const Entry& entry) {
   return RunsPods(entry) || entry.area() == "scheduling" || entry.id.starts_with("properties/scheduling/");
 }
 
-// The clock of a worker is that of its parent.
-void NoteDisturbance(TestResult& result, Time from, Time to) {
-  result.timeline.push_back({{},
-                             std::string(kDisturbanceEntry),
-                             std::to_string(from.time_since_epoch().count()),
-                             std::to_string(to.time_since_epoch().count())});
-}
-
-void NoteLostRecovery(TestResult& result, const std::string& evidence) {
-  result.timeline.push_back({{}, std::string(kLostRecoveryEntry), "", evidence});
-}
-
 int PodTestsAtOnce(int nodes, Duration pod_start_time) {
   constexpr Duration kPrompt = 6s;
   const int most = std::clamp(5 * nodes, 5, 12);
   return pod_start_time <= kPrompt ? most : std::max(2, static_cast<int>(most * kPrompt / pod_start_time));
 }
 
-GuestRun::GuestRun(fixtures::Cluster& cluster, GuestOptions options)
-    : cluster_(cluster), options_(std::move(options)) {}
+GuestRun::GuestRun(fixtures::Cluster& cluster, const TestSettings& settings, GuestOptions options)
+    : cluster_(cluster), settings_(settings), options_(std::move(options)) {}
 
 // Null if the user may not create it: the run then goes without measurements.
 const ProbeSite* GuestRun::Site() {
   // While an aggregated API is down, it could not be deleted.
   const auto blocks_all = [](const Outage& outage) { return outage.blocks == Outage::Blocks::kAll; };
   if (!site_ && std::ranges::any_of(outages_, blocks_all)) return nullptr;
-  if (!site_) site_ = CreateProbeSite(cluster_, options_.mark, options_.namespace_labels);
+  if (!site_) site_ = CreateProbeSite(cluster_, settings_);
   return site_->ok() ? &**site_ : nullptr;
 }
 
@@ -127,18 +109,19 @@ ReactionTimes GuestRun::AllReactions() const {
 }
 
 HealthCheckOptions GuestRun::CheckOptions() const {
-  if (!options_.is_quick) return {.nodes = checks_nodes_, .interrupted = options_.interrupted};
+  if (!options_.is_quick) return {.nodes = checks_nodes_, .interrupted = options_.interrupted, .settings = settings_};
   return {.patience = kQuickPatience,
           .most_nodes = kMostQuickNodes,
           .is_thorough = true,
           .reach = options_.reach,
-          .interrupted = options_.interrupted};
+          .interrupted = options_.interrupted,
+          .settings = settings_};
 }
 
 bool GuestRun::FindOutageOfWrites() {
   const fixtures::Waiting waiting("the API server to create a namespace");
   const std::optional<Outage> outage =
-      CheckFirstWrite(cluster_, {options_.mark, "", options_.namespace_labels}, CheckOptions());
+      CheckFirstWrite(cluster_, {settings_.mark, "", settings_.namespace_labels}, CheckOptions());
   if (outage) StopFor(*outage);
   return outage.has_value();
 }
@@ -174,7 +157,7 @@ bool GuestRun::FindOutage() {
   return !outages_.empty();
 }
 
-void GuestRun::Add(const std::map<size_t, const Entry*>& tests) {
+void GuestRun::Add(const Jobs& tests) {
   tests_.insert(tests.begin(), tests.end());
   for (const auto& [index, entry] : tests) waiting_.push_back(index);
   // Tests with pods take longest, above all those of Services. They start first, and the others fill the gaps.
@@ -186,28 +169,28 @@ void GuestRun::Add(const std::map<size_t, const Entry*>& tests) {
   });
 }
 
-void GuestRun::Begin(const std::map<size_t, const Entry*>& tests, const std::vector<const Entry*>& selection) {
-  Add(tests);
+void GuestRun::Begin(const std::vector<const Entry*>& planned, const std::vector<const Entry*>& selection,
+                     Hooks hooks) {
+  hooks_ = std::move(hooks);
   checks_nodes_ = std::ranges::any_of(selection, [](const Entry* entry) { return NeedsScheduler(*entry); });
   const auto list = CallDirectly(cluster_, {.target = "/api/v1/nodes"});
   const api::Value nodes = list.ok() ? *list : api::Value();
   const bool is_unknown = !list.ok() && !list.error().IsForbidden() && !list.error().IsNotFound();
-  nodes_ = static_cast<int>(std::ranges::count_if(nodes["items"].items(), TakesTestPods));
+  nodes_ = static_cast<int>(std::ranges::count_if(
+      nodes["items"].items(), [this](const api::Value& node) { return settings_.TakesPods(node); }));
   if (checks_nodes_ && (is_unknown || std::ranges::any_of(nodes["items"].items(), IsDown))) FindOutage();
   // The health check tries paths that no behaviour has, and it tries them from several nodes.
-  const auto uses_network = [](const auto& test) {
-    return test.second->area() == "services" && RunsPods(*test.second);
-  };
-  if (cluster_.backend() == fixtures::Backend::kRemote && !last_check_ && std::ranges::any_of(tests_, uses_network)) {
+  const auto uses_network = [](const Entry* entry) { return entry->area() == "services" && RunsPods(*entry); };
+  if (cluster_.backend() == fixtures::Backend::kRemote && !last_check_ && std::ranges::any_of(planned, uses_network)) {
     FindOutage();
   }
   // The first check may have come before the choice of an image, or of the nodes that can run it.
   if (options_.is_quick && (health_.nodes == 0 || !health_.gaps.empty())) FindOutage();
-  census_.emplace(cluster_, options_.mark);
+  census_.emplace(cluster_, settings_.mark);
   if (Site() == nullptr) return;
-  meter_.emplace(cluster_, *Site());
+  meter_.emplace(cluster_, *Site(), settings_);
   meter_->MeasureControlPlane();
-  if (std::ranges::any_of(tests_, [](const auto& test) { return RunsPods(*test.second); })) meter_->MeasurePods();
+  if (std::ranges::any_of(planned, [](const Entry* entry) { return RunsPods(*entry); })) meter_->MeasurePods();
 }
 
 bool GuestRun::Poll() {
@@ -306,60 +289,56 @@ std::optional<size_t> GuestRun::Next() {
   return index;
 }
 
-TestResult GuestRun::Run(Job job, fixtures::Cluster& cluster, const Disturbance& disturbance) const {
+JobReport GuestRun::Run(Job job, fixtures::Cluster& cluster, const Disturbance& disturbance) const {
   // The names of an earlier run may still be in use there.
   job.salt = cluster.env().random().Next();
-  job.mark = options_.mark;
-  job.namespace_labels = options_.namespace_labels;
-  Footprint footprint({options_.mark, next_shares_, next_spare_});
-  TestResult result = RunJob(job, cluster, disturbance);
-  if (!footprint.spare().empty()) result.timeline.push_back({{}, std::string(kSpareEntry), "", footprint.spare()});
-  return result;
+  job.settings.mark = settings_.mark;
+  Footprint footprint({settings_.mark, next_shares_, next_spare_});
+  JobReport report = RunJob(job, cluster, disturbance);
+  report.spare_namespace = footprint.spare();
+  return report;
 }
 
-void GuestRun::TakeFaultNotesFrom(TestResult& result) {
-  std::erase_if(result.timeline, [this](const reports::TimelineEntry& entry) {
-    const auto time = [](const std::string& text) { return Time(Duration(ParseInt(text).value_or(0))); };
-    if (entry.object == kDisturbanceEntry) disturbed_.emplace_back(time(entry.event), time(entry.detail));
-    if (entry.object == kLostRecoveryEntry)
-      AddOutage({"recovery", "the cluster did not recover from the faults: " + entry.detail, Outage::Blocks::kAll});
-    return entry.object == kDisturbanceEntry || entry.object == kLostRecoveryEntry;
-  });
+void GuestRun::TakeNotesOf(const JobReport& report) {
+  // Slow reactions under a fault are no sign of an overload.
+  disturbed_.insert(disturbed_.end(), report.disturbances.begin(), report.disturbances.end());
+  if (!report.lost_recovery.empty()) {
+    AddOutage(
+        {"recovery", "the cluster did not recover from the faults: " + report.lost_recovery, Outage::Blocks::kAll});
+  }
+  report.spare_namespace.empty() ? census_->ExpectDeletion() : spares_.push_back(report.spare_namespace);
 }
 
-void GuestRun::TakeSpareFrom(TestResult& result) {
-  if (result.timeline.empty() || result.timeline.back().object != kSpareEntry) return census_->ExpectDeletion();
-  spares_.push_back(std::move(result.timeline.back().detail));
-  result.timeline.pop_back();
-}
-
-std::optional<TestResult> GuestRun::Judge(size_t index, TestResult result, Ending ending) {
+std::optional<TestResult> GuestRun::Judge(size_t index, JobReport report) {
+  TestResult result = std::move(report.result);
   const Time began = running_.extract(index).mapped();
   const Time ended = began + result.duration;
-  TakeFaultNotesFrom(result);
-  TakeSpareFrom(result);
+  TakeNotesOf(report);
   const bool had_spare = in_spares_.erase(index) > 0;
   const auto first_attempt = repeated_.find(index);
   if (first_attempt != repeated_.end()) {
     result.steps.insert(result.steps.begin(), {{}, "the first attempt had no verdict", first_attempt->second, true});
   }
-  if (options_.has_faults && ending == Ending::kKilledAtDeadline) {
+  if (options_.has_faults && report.was_killed) {
     disturbed_.emplace_back(began, ended);
     result.outcome = Outcome::kInconclusive;
     reports::PutExcuse(result, "--job-timeout includes the faults and the recovery" + std::string(kMayBeWhy));
     return result;
   }
   const bool has_failed = result.outcome == Outcome::kFail || !result.failure.empty();
-  if (has_failed && is_known_(result)) return result;
+  if (has_failed && hooks_.is_known_failure(result)) return result;
   const bool is_set_aside = result.outcome == Outcome::kNotApplicable;
   has_unchecked_failure_ = has_unchecked_failure_ || (has_failed && (!is_set_aside || result.timed_out));
   failures_in_spares_ += had_spare && result.outcome == Outcome::kFail && !result.timed_out ? 1 : 0;
   // No test starts during the check, so that the cluster has less and less to do.
-  if (result.timed_out && (!last_check_ || cluster_.env().Now() - *last_check_ > kBetweenHealthChecks)) FindOutage();
+  if (result.timed_out && (!last_check_ || cluster_.env().Now() - *last_check_ > kBetweenHealthChecks)) {
+    hooks_.save_results();
+    FindOutage();
+  }
   if (!outages_.empty() || is_set_aside) return result;
   // The meter sees only the shared cluster. Each wait of a test has a shorter deadline, and would have failed by
   // itself.
-  const bool has_starved = ending == Ending::kKilledAtDeadline && options_.has_own_cluster(*tests_.at(index));
+  const bool has_starved = report.was_killed && options_.has_own_cluster(*tests_.at(index));
   const std::string overload = !result.timed_out ? ""
                                : has_starved     ? "its time, which includes the start of its own cluster, ran out"
                                                  : OverloadFor(*tests_.at(index), began, ended);
@@ -395,7 +374,9 @@ std::string GuestRun::OverloadFor(const Entry& entry, Time from, Time to) const 
 }
 
 void GuestRun::CheckFailures() {
-  if (has_unchecked_failure_) FindOutage();
+  if (!has_unchecked_failure_) return;
+  hooks_.save_results();
+  FindOutage();
 }
 
 void GuestRun::Finish() {

@@ -16,6 +16,7 @@
 #include "conformance/guest/health_check.h"
 #include "conformance/guest/reaction_meter.h"
 #include "conformance/guest/run_census.h"
+#include "conformance/job_scheduler.h"
 #include "conformance/runner.h"
 
 namespace kp::conformance {
@@ -26,17 +27,10 @@ inline constexpr int kMostTerminatingNamespaces = 25;
 bool RunsPods(const Entry& entry);
 bool NeedsScheduler(const Entry& entry);
 
-// For a worker that has injected faults. Slow reactions in this period are no sign of an overload.
-void NoteDisturbance(reports::TestResult& result, Time from, Time to);
-// The cluster has not recovered from a fault, which is an outage that blocks all tests.
-void NoteLostRecovery(reports::TestResult& result, const std::string& evidence);
-
 // How many tests with pods may run at once, given the time that the latest pod took to start.
 int PodTestsAtOnce(int nodes, Duration pod_start_time);
 
 struct GuestOptions {
-  std::string mark;  // see Context::KeepToOwn
-  api::Value namespace_labels = {};
   std::function<bool()> interrupted = [] { return false; };
   // The cluster exists only for the run, so disruptive tests may run beside others that they do not disturb.
   bool is_disposable = false;
@@ -50,9 +44,17 @@ struct GuestOptions {
   bool has_faults = false;  // the tests run one at a time, and inject faults
 };
 
-class GuestRun {
+class GuestRun : public JobScheduler {
  public:
-  GuestRun(fixtures::Cluster& cluster, GuestOptions options);
+  struct Hooks {
+    // A failure that a known deviation explains causes neither a health check nor a repetition.
+    std::function<bool(const reports::TestResult&)> is_known_failure = [](const reports::TestResult&) { return false; };
+    // Is called before a health check between tests, which may take minutes in which no timer of the caller fires.
+    std::function<void()> save_results = [] {};
+  };
+
+  // `settings` must have a mark, and outlive this object. The caller may change them until it calls Begin.
+  GuestRun(fixtures::Cluster& cluster, const TestSettings& settings, GuestOptions options);
 
   // Checks the cluster's health, unless an outage is known already. Returns whether there is one.
   bool FindOutage();
@@ -63,36 +65,28 @@ class GuestRun {
   // An outage that the caller has found by itself.
   void AddOutage(Outage outage) { outages_.push_back(std::move(outage)); }
 
-  // `tests` are the entries of the jobs, by their index. `selection` includes those that are not applicable, perhaps
-  // only because nodes are down.
-  void Begin(const std::map<size_t, const Entry*>& tests, const std::vector<const Entry*>& selection);
-  // Further tests of the same selection, such as those of the next seed.
-  void Add(const std::map<size_t, const Entry*>& tests);
-  // A failure that a known deviation explains causes neither a health check nor a repetition.
-  void ExpectFailures(std::function<bool(const reports::TestResult&)> is_known) { is_known_ = std::move(is_known); }
+  // Starts measuring, before the first job is added. `selection` has the `planned` behaviours, and those that are not
+  // applicable, perhaps only because nodes are down.
+  void Begin(const std::vector<const Entry*>& planned, const std::vector<const Entry*>& selection, Hooks hooks);
   // Lets the measurements progress; call it several times a second. Returns whether tests are still waiting.
   bool Poll();
-  // The test that may start now.
-  std::optional<size_t> Next();
   // In the worker. `cluster` is the worker's own connection.
-  reports::TestResult Run(Job job, fixtures::Cluster& cluster, const Disturbance& disturbance = {}) const;
-  enum class Ending : unsigned char { kByItself, kKilledAtDeadline };
-  // The final result; nothing if the test had no verdict and will run once more.
-  std::optional<reports::TestResult> Judge(size_t index, reports::TestResult result, Ending ending = Ending::kByItself);
-  // After the last test: looks for an outage if a test has failed since the latest health check.
-  void CheckFailures();
-  // Stops measuring.
-  void Finish();
+  JobReport Run(Job job, fixtures::Cluster& cluster, const Disturbance& disturbance = {}) const;
+
+  void Add(const Jobs& tests) override;
+  std::optional<size_t> Next() override;
+  std::optional<reports::TestResult> Judge(size_t index, JobReport report) override;
+  void CheckFailures() override;
+  bool has_outage() const override { return !outages_.empty(); }
+  void Finish() override;
+
   // A failed result for each outage that has been found so far.
   std::vector<reports::TestResult> Outages(std::string_view backend) const;
 
   // Whether an outage keeps the test from running.
   bool IsBlocked(const Entry& entry) const;
-  bool WasBlocked(size_t index) const { return tests_.contains(index) && IsBlocked(*tests_.at(index)); }
   // After Begin. It is null if the user may not create it.
   const ProbeSite* site() const { return site_ && site_->ok() ? &**site_ : nullptr; }
-  bool has_outage() const { return !outages_.empty(); }
-  bool has_unchecked_failure() const { return has_unchecked_failure_; }
   // After Begin. It completes "waiting for ...".
   std::string DescribeWait() const;
   const HealthReport& health() const { return health_; }  // of the latest check
@@ -109,11 +103,13 @@ class GuestRun {
   bool RunsAlone(const Entry& entry) const;
   bool MayStart(const Entry& entry) const;
   void CheckStuckNamespaces();
-  void TakeFaultNotesFrom(reports::TestResult& result);
-  void TakeSpareFrom(reports::TestResult& result);
+  bool WasBlocked(size_t index) const { return IsBlocked(*tests_.at(index)); }
+  void TakeNotesOf(const JobReport& report);
 
   fixtures::Cluster& cluster_;
+  const TestSettings& settings_;
   const GuestOptions options_;
+  Hooks hooks_;
   std::optional<Result<ProbeSite>> site_;
   std::optional<ReactionMeter> meter_;
   std::optional<RunCensus> census_;
@@ -121,7 +117,6 @@ class GuestRun {
   std::deque<size_t> waiting_;
   std::map<size_t, Time> running_;          // since when
   std::map<size_t, std::string> repeated_;  // why the first attempt had no verdict
-  std::function<bool(const reports::TestResult&)> is_known_ = [](const reports::TestResult&) { return false; };
   std::vector<std::string> spares_;
   std::set<size_t> in_spares_;  // the running tests that have one
   int failures_in_spares_ = 0;

@@ -63,7 +63,8 @@ class GuestRunTest : public testing::Test {
   std::vector<TestResult> RunTests(const Entry& entry, size_t count, void (*body)(Context&)) {
     std::map<size_t, const Entry*> tests;
     for (size_t i = 0; i < count; ++i) tests[i] = &entry;
-    guest_.Begin(tests, {&entry});
+    guest_.Begin({&entry}, {&entry}, hooks_);
+    guest_.Add(tests);
     std::vector<TestResult> results;
     const Time end = cluster_.env().Now() + 1h;
     while (guest_.Poll() && cluster_.env().Now() < end) {
@@ -74,10 +75,11 @@ class GuestRunTest : public testing::Test {
       }
       ++attempts_;
       const Time began = cluster_.env().Now();
-      TestResult result = guest_.Run({.behaviour = {.id = entry.id, .body = body}}, cluster_);
-      result.duration = cluster_.env().Now() - began;
-      if (note_faults_) note_faults_(result, began);
-      if (auto judged = guest_.Judge(*next, std::move(result), ending_)) results.push_back(std::move(*judged));
+      JobReport report = guest_.Run({.behaviour = {.id = entry.id, .body = body}}, cluster_);
+      report.was_killed = is_killed_;
+      report.result.duration = cluster_.env().Now() - began;
+      if (note_faults_) note_faults_(report, began);
+      if (auto judged = guest_.Judge(*next, std::move(report))) results.push_back(std::move(*judged));
     }
     guest_.CheckFailures();
     guest_.Finish();
@@ -101,17 +103,19 @@ class GuestRunTest : public testing::Test {
   const Entry pods_{.id = "pods/a/b", .needs = {{"nodes", 1}}};
   const Entry alone_{.id = "apps/a/b"};
   fixtures::SimCluster cluster_{{.seed = 1, .nodes = 2}};
-  GuestRun guest_{cluster_,
-                  {.mark = kRunMark,
-                   .has_own_cluster = [this](const Entry& entry) { return &entry == &alone_; },
-                   .most_own_clusters = 1}};
-  GuestRun::Ending ending_ = GuestRun::Ending::kByItself;
-  std::function<void(TestResult&, Time began)> note_faults_;
+  const TestSettings settings_{.mark = kRunMark};
+  GuestRun guest_{
+      cluster_,
+      settings_,
+      {.has_own_cluster = [this](const Entry& entry) { return &entry == &alone_; }, .most_own_clusters = 1}};
+  GuestRun::Hooks hooks_;
+  bool is_killed_ = false;
+  std::function<void(JobReport&, Time began)> note_faults_;
   int attempts_ = 0;
 };
 
 TEST_F(GuestRunTest, AnInjectedFaultIsNoOverloadThatExcusesATimeout) {
-  note_faults_ = [](TestResult& result, Time began) { NoteDisturbance(result, began, began + 21s); };
+  note_faults_ = [](JobReport& report, Time began) { report.disturbances = {{began, began + 21s}}; };
   const std::vector<TestResult> results = RunTests(api_, 1, TimesOutUnderLoad);
   ASSERT_EQ(results.size(), 1U);
   EXPECT_EQ(results[0].outcome, Outcome::kFail);
@@ -119,7 +123,7 @@ TEST_F(GuestRunTest, AnInjectedFaultIsNoOverloadThatExcusesATimeout) {
 }
 
 TEST_F(GuestRunTest, NoTestFollowsAFaultFromWhichTheClusterHasNotRecovered) {
-  note_faults_ = [](TestResult& result, Time) { NoteLostRecovery(result, "etcd is not ready"); };
+  note_faults_ = [](JobReport& report, Time) { report.lost_recovery = "etcd is not ready"; };
   const std::vector<TestResult> results = RunTests(api_, 3, CreatesConfigMap);
   EXPECT_EQ(attempts_, 1);
   EXPECT_EQ(results.back().outcome, Outcome::kFail);
@@ -165,13 +169,13 @@ TEST_F(GuestRunTest, ATimeoutOnAHealthyClusterIsAFailure) {
 }
 
 TEST_F(GuestRunTest, ATestThatIsKilledWithItsOwnClusterIsRepeatedOnceAndThenInconclusive) {
-  ending_ = GuestRun::Ending::kKilledAtDeadline;
+  is_killed_ = true;
   EXPECT_EQ(RunTests(alone_, 1, TimesOut).at(0).outcome, Outcome::kInconclusive);
   EXPECT_EQ(attempts_, 2);
 }
 
 TEST_F(GuestRunTest, ATestThatIsKilledOnTheHealthySharedClusterFails) {
-  ending_ = GuestRun::Ending::kKilledAtDeadline;
+  is_killed_ = true;
   EXPECT_EQ(RunTests(api_, 1, TimesOut).at(0).outcome, Outcome::kFail);
 }
 
@@ -188,7 +192,7 @@ TEST_F(GuestRunTest, ATimeoutUnderLoadIsRepeatedOnceAndThenInconclusive) {
 }
 
 TEST_F(GuestRunTest, AnExpectedTimeoutIsNotRepeatedUnderLoad) {
-  guest_.ExpectFailures([](const TestResult&) { return true; });
+  hooks_.is_known_failure = [](const TestResult&) { return true; };
   EXPECT_EQ(RunTests(pods_, 1, TimesOutUnderLoad).back().outcome, Outcome::kFail);
   EXPECT_EQ(attempts_, 1);
   EXPECT_EQ(guest_.health().nodes, 0);

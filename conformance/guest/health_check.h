@@ -57,6 +57,7 @@ struct HealthCheckOptions {
   std::function<bool()> interrupted = [] { return false; };
   // Whether any other namespace has finished terminating meanwhile. The probe's own may be at the end of a long queue.
   std::function<bool()> saw_namespace_go = [] { return false; };
+  TestSettings settings = {};  // of the pods that the check creates
 };
 
 // The columns of the table of nodes, in their order.

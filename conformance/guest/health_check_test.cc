@@ -51,7 +51,8 @@ class QuickHealthTest : public testing::Test {
   }
 
   fixtures::SimCluster cluster_{{.seed = 1, .nodes = 11}};
-  GuestRun guest_{cluster_, {.mark = "kubeproof-7x2kfq", .is_quick = true}};
+  const TestSettings settings_{.mark = "kubeproof-7x2kfq"};
+  GuestRun guest_{cluster_, settings_, {.is_quick = true}};
 };
 
 TEST_F(QuickHealthTest, RunsAPodOnEveryNode) {

@@ -6,7 +6,6 @@
 #include <set>
 #include <utility>
 
-#include "conformance/guest/pod_rules.h"
 #include "conformance/test_image.h"
 #include "reference/base/strings.h"
 
@@ -128,7 +127,7 @@ std::vector<Value> NodesThatTakePods(Context& t) {
   } catch (const TestEnd&) {
     return {Value::EmptyObject()};
   }
-  std::erase_if(nodes, [](const Value& node) { return !TakesPods(node); });
+  std::erase_if(nodes, [](const Value& node) { return !TakesTestPods(node); });
   return nodes;
 }
 
@@ -141,17 +140,6 @@ bool CannotPull(const std::string& trouble) {
                                            "RegistryUnavailable", "SignatureValidationFailed"};
   return std::ranges::any_of(kReasons,
                              [&](std::string_view reason) { return trouble.find(reason) != std::string::npos; });
-}
-
-bool TakesPods(const Value& node) {
-  const auto keeps_off = [](const Value& taint) {
-    return taint["effect"].AsString() != "PreferNoSchedule" && !PodPatchTolerates(taint);
-  };
-  const auto is_ready = [](const Value& condition) {
-    return condition["type"].AsString() == "Ready" && condition["status"].AsString() == "True";
-  };
-  return !node["spec"]["unschedulable"].AsBool() && std::ranges::none_of(node["spec"]["taints"].items(), keeps_off) &&
-         std::ranges::any_of(node["status"]["conditions"].items(), is_ready) && PodPatchSelects(node);
 }
 
 bool RuntimeHasFailed(const Value& pod) {

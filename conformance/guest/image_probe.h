@@ -37,9 +37,6 @@ ImageProbe JudgeImage(const std::vector<api::Value>& all, const std::vector<api:
 ImageProbe ProbeTestImage(
     Context& t, const std::function<bool()>& patient = [] { return true; });
 
-// Whether a pod without tolerations may go to the node.
-bool TakesPods(const api::Value& node);
-
 // Whether the runtime has failed to start the pod's container for a reason that is not in the image.
 bool RuntimeHasFailed(const api::Value& pod);
 

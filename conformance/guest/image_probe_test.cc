@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "conformance/test_image.h"
+#include "conformance/test_settings.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
 #include "fixtures/injection/faults/fault_port.h"
 #include "reference/api/codecs/json.h"
@@ -18,27 +19,21 @@ using testing::StartsWith;
 
 class ImageProbeTest : public testing::Test {
  protected:
-  ~ImageProbeTest() override { UseTestImage(std::string(kBundledImage)); }
-
-  ImageProbe Probe(const std::string& image) {
-    UseTestImage(image);
-    return ProbeTestImage(test_);
-  }
-
   fixtures::SimCluster cluster_{{.seed = 1, .nodes = 2}};
   const bool ready_ = cluster_.AwaitReady(30s);
   Context test_{cluster_, "probe", 1};
 };
 
 TEST_F(ImageProbeTest, SaysNothingWhereAllRunIt) {
-  const ImageProbe probe = Probe(std::string(kBundledImage));
+  const ImageProbe probe = ProbeTestImage(test_);
   EXPECT_EQ(probe.trouble, "");
   EXPECT_EQ(probe.nodes, 2);
 }
 
 TEST_F(ImageProbeTest, SaysOnceWhatTheKubeletsSay) {
   const Time started = cluster_.env().Now();
-  EXPECT_THAT(Probe("kubeproof/missing:v1").trouble, StartsWith("ErrImagePull: "));
+  Context test(cluster_, "missing", 1, {.image = {.name = "kubeproof/missing:v1"}});
+  EXPECT_THAT(ProbeTestImage(test).trouble, StartsWith("ErrImagePull: "));
   EXPECT_LT(cluster_.env().Now() - started, 10s) << "that it cannot be pulled is known at once";
 }
 
@@ -46,12 +41,12 @@ TEST_F(ImageProbeTest, AsksOnlyNodesThatTakePods) {
   test_.Must(
       test_.Patch(client::kNodes, "node-1", client::PatchType::kMerge, Obj({{"spec", Obj({{"unschedulable", true}})}})),
       "cordon a node");
-  EXPECT_EQ(Probe(std::string(kBundledImage)).nodes, 1);
+  EXPECT_EQ(ProbeTestImage(test_).nodes, 1);
   const api::Value taint = Obj({{"key", "a"}, {"effect", "NoSchedule"}});
   test_.Must(test_.Patch(client::kNodes, "node-2", client::PatchType::kMerge,
                          Obj({{"spec", Obj({{"taints", Arr({taint})}})}})),
              "taint the other");
-  EXPECT_EQ(Probe(std::string(kBundledImage)).nodes, 0);
+  EXPECT_EQ(ProbeTestImage(test_).nodes, 0);
 }
 
 TEST_F(ImageProbeTest, EndsWhenNobodyWaits) {
@@ -63,7 +58,7 @@ TEST_F(ImageProbeTest, EndsWhenNobodyWaits) {
 
 TEST_F(ImageProbeTest, NamesTheNodesThatDoNot) {
   ASSERT_EQ(cluster_.faults()->Kill("kubelet-node-2"), Status::Ok());  // which is noticed later
-  EXPECT_EQ(Probe(std::string(kBundledImage)).trouble,
+  EXPECT_EQ(ProbeTestImage(test_).trouble,
             "node-2 (linux/amd64): the pod did not start within 1m30s; cordon these nodes to test on the others");
 }
 
@@ -95,7 +90,7 @@ TEST_F(ImageProbeTest, NeedsNoRightToSeeNodes) {
   const api::Value jane = Obj({{"apiGroup", "rbac.authorization.k8s.io"}, {"kind", "User"}, {"name", "jane"}});
   test_.MustCreate(client::kRoleBindings,
                    Obj({{"metadata", Obj({{"name", "a"}})}, {"roleRef", edit}, {"subjects", Arr({jane})}}));
-  test_.As({.user = "jane"}, [&] { EXPECT_EQ(Probe(std::string(kBundledImage)).trouble, ""); });
+  test_.As({.user = "jane"}, [&] { EXPECT_EQ(ProbeTestImage(test_).trouble, ""); });
 }
 
 api::Value PodThat(const char* state, const char* phase = "Pending") {
@@ -146,32 +141,27 @@ TEST(JudgeImage, HoldsPodsToThePlatformThatHasIt) {
 
 TEST(TestPodSpec, HasWhatTheImageNeeds) {
   const api::Value nodes = Obj({{"kubernetes.io/arch", "amd64"}});
-  UseTestNodes(nodes);
-  UseTestImageLogin("{}");
-  const api::Value spec = TestPodSpec(Arr({TestContainer("c", {})}));
-  UseTestNodes({});
-  UseTestImageLogin("");
+  const api::Value spec = ImageSettings{.login = "{}", .nodes = nodes}.PodSpec(Arr({TestContainer("c", {})}));
   EXPECT_EQ(spec["nodeSelector"], nodes);
   EXPECT_EQ(spec["imagePullSecrets"], Arr({Obj({{"name", "test-image"}})})) << "whatever account the pod has";
   EXPECT_FALSE(TestPodSpec(Arr({})).Has("nodeSelector"));
 }
 
 TEST(TestImage, BusyboxDoesWhatAShellCan) {
-  UseTestImage("mirror.example.com:5000/library/busybox:1.36");
-  const api::Value container = TestContainer("c", {"exit", "3"});
+  const ImageSettings busybox{.name = "mirror.example.com:5000/library/busybox:1.36"};
+  const api::Value container = busybox.Container("c", {"exit", "3"});
   EXPECT_EQ(container["command"][0], "sh");
   EXPECT_EQ(container["args"], Arr({"exit", "3"}));
   for (const std::vector<std::string>& args :
        {std::vector<std::string>{"oom"}, {"tell", "files", "/"}, {"http", "--port=80"}}) {
     try {
-      TestContainer("c", args);
+      (void)busybox.Container("c", args);
       ADD_FAILURE() << args[0];
     } catch (const TestEnd& end) {
       EXPECT_EQ(end.kind, TestEnd::Kind::kInapplicable);
       EXPECT_THAT(end.message, HasSubstr(args.back()));
     }
   }
-  UseTestImage(std::string(kBundledImage));
   EXPECT_TRUE(TestContainer("c", {"oom"})["command"].is_null());
 }
 

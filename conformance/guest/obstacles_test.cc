@@ -3,7 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "conformance/test_image.h"
+#include "conformance/test_settings.h"
+#include "fixtures/backends/simulated/sim_cluster.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::conformance {
@@ -37,12 +38,12 @@ std::string EventSays(std::string_view id, std::string_view reason, std::string_
 
 TEST(Obstacles, DoNotIncludeThePullOfTheMissingTagOfTheTestImage) {
   const Value waiting = WithContainerStatuses(PlainPod(), R"([{"state": {"waiting": {"reason": "ErrImagePull"}}}])");
+  fixtures::SimCluster cluster({.seed = 1, .nodes = 0});
   for (const std::string suffix : {"", ":1", "@sha256:12"}) {
-    UseTestImage("r.example:5000/ci/testpod" + suffix);
+    const Context t(cluster, "pods/a/b", 1, {.image = {.name = "r.example:5000/ci/testpod" + suffix}});
     EXPECT_EQ(MissingImage(), "r.example:5000/ci/testpod:kubeproof-missing");
     EXPECT_EQ(EventSays("pods/a/b", "Failed", "Failed to pull image \"" + MissingImage() + "\"", waiting), "");
   }
-  UseTestImage(std::string(kBundledImage));
 }
 
 TEST(Obstacles, IncludeAFailedPullOnlyWhileThePodWaitsForTheImage) {

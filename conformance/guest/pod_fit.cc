@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/test_image.h"
 #include "fixtures/backends/cluster/own_images.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/api/quantity.h"
@@ -151,7 +150,8 @@ Value Fitted(Value container, const Value& spec, const FitOptions& options) {
   // Tables of validation rules write one letter where any image will do.
   if (container["image"].AsString().size() == 1) {
     // The default for the tag "latest" is Always, and a failing pull makes a preloaded image unusable while it lasts.
-    container = WithMissingMembers(container.With("image", TestImage()), Obj({{"imagePullPolicy", "IfNotPresent"}}));
+    container =
+        WithMissingMembers(container.With("image", options.image.name), Obj({{"imagePullPolicy", "IfNotPresent"}}));
   }
   container = WithoutPull(container, options);
   if (!options.left_alone.Has(PodAspect::kSecurity)) {
@@ -196,8 +196,8 @@ Value WithMetadata(Value pod, const FitOptions& options) {
 }  // namespace
 
 Value WithoutPull(const Value& container, const FitOptions& options) {
-  if (!IsPreloadedImage() || !fixtures::IsOwnImage(container["image"].AsString())) return container;
-  if (options.forces_pulls) return container.With("image", UnusedImage("latest"));
+  if (!options.image.IsPreloaded() || !fixtures::IsOwnImage(container["image"].AsString())) return container;
+  if (options.forces_pulls) return container.With("image", options.image.Repository() + ":latest");
   // Tests of validation send other policies, which no node gets.
   const Value& policy = container["imagePullPolicy"];
   const bool pulls =
@@ -209,7 +209,8 @@ Value FitPod(const Value& pod, const FitOptions& options) {
   const Value& own = pod["spec"];
   if (own["containers"].items().empty()) return pod;
   Value spec = WithScheduling(own, options);
-  if (IsPreloadedImage() && own.Has("volumes")) spec = spec.With("volumes", fixtures::WithoutOwnPulls(own["volumes"]));
+  if (options.image.IsPreloaded() && own.Has("volumes"))
+    spec = spec.With("volumes", fixtures::WithoutOwnPulls(own["volumes"]));
   FitOptions of_containers = options;
   of_containers.has_image = own.Has("nodeName") && pod["metadata"]["annotations"].Has(kHasImage);
   // The nodes that tests register have no disk.

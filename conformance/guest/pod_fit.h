@@ -10,6 +10,7 @@
 #include <string>
 
 #include "conformance/guest/pod_aspect.h"
+#include "conformance/test_image.h"
 #include "reference/api/value.h"
 
 namespace kp::conformance {
@@ -24,6 +25,7 @@ struct FitOptions {
   PodAspects omitted = {};               // kSecurity or kResources: pods get only those fields of it that the patch has
   bool forces_pulls = false;             // admission sets every pull policy to Always
   bool has_image = false;                // the pod names a node that has run the test image
+  ImageSettings image = {};
 };
 
 // `pod` is a Pod or a pod template. One without containers is returned as it is.

@@ -62,7 +62,7 @@ std::optional<ObjectRef> RefOfTarget(std::string_view target) {
 }  // namespace
 
 FitOptions PodWrites::OptionsFor(const std::string& ns) {
-  const auto [known, is_new] = options_.try_emplace(ns, CurrentFitOptions());
+  const auto [known, is_new] = options_.try_emplace(ns, t_.settings().fit_options());
   if (is_new) {
     const std::string path = "/api/v1/namespaces/" + ns;
     known->second.defaulted = DefaultedResources(ReadDirectly(t_.cluster(), path + "/limitranges"));
@@ -84,7 +84,7 @@ void PodWrites::MakeRoomFor(const std::string& ns, const Value& pod) {
   if (tried.ok()) admitting_.emplace(ns, level);
   if (!ViolatesPodSecurity(tried)) return;
   const std::string need = "needs the Pod Security level " + level;
-  if (namespace_labels_.Has(kEnforceLabel)) {
+  if (t_.settings().namespace_labels.Has(kEnforceLabel)) {
     t_.NotApplicable({reports::Reason::kFixedPodSecurityLevel,
                       need + ", and --namespace-labels sets another: " + PolicyIn(tried.error().message())});
   }

@@ -16,8 +16,7 @@ namespace kp::conformance {
 // level that the namespace cannot get.
 class PodWrites {
  public:
-  // The user's `namespace_labels` are never changed.
-  PodWrites(Context& t, api::Value namespace_labels) : t_(t), namespace_labels_(std::move(namespace_labels)) {}
+  explicit PodWrites(Context& t) : t_(t) {}
 
   void LeaveAlone(PodAspect aspect) { left_alone_.Add(aspect); }
 
@@ -36,7 +35,6 @@ class PodWrites {
   void MakeRoomFor(const std::string& ns, const api::Value& pod);
 
   Context& t_;
-  const api::Value namespace_labels_;
   PodAspects left_alone_;
   bool has_own_nodes_ = false;
   std::map<std::string, FitOptions> options_;                // by namespace, as it was at its first pod

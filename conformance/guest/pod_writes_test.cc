@@ -21,12 +21,7 @@ class PodWritesTest : public testing::Test {
  protected:
   static constexpr const char* kMark = "kubeproof-7x2kfq";
 
-  void SetUp() override {
-    ASSERT_TRUE(cluster_.AwaitReady(30s));
-    UsePodRules({.enabled = true, .level = "restricted"});
-    test_.KeepToOwn(kMark);
-  }
-  void TearDown() override { UsePodRules({}); }
+  void SetUp() override { ASSERT_TRUE(cluster_.AwaitReady(30s)); }
 
   static Value Parsed(const std::string& text) { return *api::ParseYaml(text); }
   Value Level() { return test_.MustGet(client::kNamespaces, test_.ns())["metadata"]["labels"][kEnforceLabel]; }
@@ -36,7 +31,8 @@ class PodWritesTest : public testing::Test {
   }
 
   fixtures::SimCluster cluster_{{.seed = 1, .nodes = 0}};
-  Context test_{cluster_, "pods", 1};
+  TestSettings settings_{.mark = kMark, .rules = {.enabled = true, .level = "restricted"}};
+  Context test_{cluster_, "pods", 1, settings_};
   const Value pod_ = Parsed("{metadata: {name: p}, spec: {containers: [{name: c, image: i}]}}");
 };
 
@@ -51,15 +47,16 @@ TEST_F(PodWritesTest, RaisesTheNamespaceOnlyAsFarAsAPodNeeds) {
 }
 
 TEST_F(PodWritesTest, KeepsTheLevelThatTheUserChose) {
-  test_.KeepToOwn(kMark, api::Obj({{kEnforceLabel, "baseline"}}));
+  settings_.namespace_labels = api::Obj({{kEnforceLabel, "baseline"}});
+  Context test(cluster_, "chosen", 1, settings_);
   try {
-    test_.MustCreate(kPods, pod_.With({"spec", "hostPID"}, true));
+    test.MustCreate(kPods, pod_.With({"spec", "hostPID"}, true));
     ADD_FAILURE() << "the pod was created";
   } catch (const TestEnd& end) {
     EXPECT_EQ(end.kind, TestEnd::Kind::kInapplicable);
     EXPECT_TRUE(end.message.starts_with("needs the Pod Security level privileged")) << end.message;
   }
-  EXPECT_EQ(Level(), "baseline");
+  EXPECT_EQ(test.MustGet(client::kNamespaces, test.ns())["metadata"]["labels"][kEnforceLabel], "baseline");
 }
 
 TEST_F(PodWritesTest, FitsContainersThatPatchesAdd) {

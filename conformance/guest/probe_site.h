@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/test_settings.h"
 #include "fixtures/backends/cluster/cluster.h"
 
 namespace kp::conformance {
@@ -20,14 +21,14 @@ struct ProbeSite {
 };
 
 // It does not depend on any controller, so that it also works on a cluster whose controllers are down.
-Result<ProbeSite> CreateProbeSite(fixtures::Cluster& cluster, const std::string& mark,
-                                  const api::Value& namespace_labels);
+Result<ProbeSite> CreateProbeSite(fixtures::Cluster& cluster, const TestSettings& settings);
 
 // A pod of the test image for that namespace, with the label app=`app`.
-api::Value ProbePod(std::string_view name, std::string_view app, const std::vector<std::string>& args);
+api::Value ProbePod(const TestSettings& settings, std::string_view name, std::string_view app,
+                    const std::vector<std::string>& args);
 // The same for which no node is eligible.
-api::Value UnschedulableProbePod(std::string_view name);
+api::Value UnschedulableProbePod(const TestSettings& settings, std::string_view name);
 // A ReplicaSet, Deployment, StatefulSet or DaemonSet whose pods could never run, with `spec` added to its own.
-api::Value ProbeWorkload(std::string_view name, const api::Value& spec);
+api::Value ProbeWorkload(const TestSettings& settings, std::string_view name, const api::Value& spec);
 
 }  // namespace kp::conformance

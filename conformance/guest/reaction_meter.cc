@@ -25,16 +25,21 @@ Duration PollPause(Duration waited) { return std::clamp(waited / 4, Duration(20m
 
 }  // namespace
 
-ReactionMeter::ReactionMeter(fixtures::Cluster& cluster, ProbeSite site)
-    : cluster_(cluster), site_(std::move(site)), controller_timer_(cluster.env()), pod_timer_(cluster.env()) {}
+ReactionMeter::ReactionMeter(fixtures::Cluster& cluster, ProbeSite site, TestSettings settings)
+    : cluster_(cluster),
+      site_(std::move(site)),
+      settings_(std::move(settings)),
+      controller_timer_(cluster.env()),
+      pod_timer_(cluster.env()) {}
 
 void ReactionMeter::Record(Reaction reaction, Time began) { times_.push_back({reaction, began, cluster_.env().Now()}); }
 
 void ReactionMeter::MeasureControlPlane() {
   const Value spec = Obj({{"replicas", 0}, {"minReadySeconds", ++writes_}});
   const DirectRequest request =
-      has_replica_set_ ? DirectRequest{"PATCH", site_.PathOf(client::kReplicaSets, kMeter), Obj({{"spec", spec}})}
-                       : DirectRequest{"POST", site_.PathOf(client::kReplicaSets), ProbeWorkload(kMeter, spec)};
+      has_replica_set_
+          ? DirectRequest{"PATCH", site_.PathOf(client::kReplicaSets, kMeter), Obj({{"spec", spec}})}
+          : DirectRequest{"POST", site_.PathOf(client::kReplicaSets), ProbeWorkload(settings_, kMeter, spec)};
   const Time began = cluster_.env().Now();
   StartCall(cluster_.client(), request, alive_.Wrap([this, began](const Response& written) {
     has_replica_set_ = has_replica_set_ || written.ok() || written.error().code() == 409;
@@ -63,7 +68,7 @@ void ReactionMeter::MeasurePods() {
     if (!created.ok()) return pod_timer_.Start(kPodPeriod, [this] { MeasurePods(); });
     AwaitPod(name, cluster_.env().Now(), Reaction::kScheduling);
   };
-  StartCall(cluster_.client(), {"POST", site_.PathOf(client::kPods), ProbePod(name, kMeterPod, {})},
+  StartCall(cluster_.client(), {"POST", site_.PathOf(client::kPods), ProbePod(settings_, name, kMeterPod, {})},
             alive_.Wrap(on_created));
 }
 

@@ -11,7 +11,7 @@ namespace kp::conformance {
 
 class ReactionMeter {
  public:
-  ReactionMeter(fixtures::Cluster& cluster, ProbeSite site);
+  ReactionMeter(fixtures::Cluster& cluster, ProbeSite site, TestSettings settings);
 
   void MeasureControlPlane();
   void MeasurePods();
@@ -28,6 +28,7 @@ class ReactionMeter {
 
   fixtures::Cluster& cluster_;
   const ProbeSite site_;
+  const TestSettings settings_;
   ReactionTimes times_;
   bool has_replica_set_ = false;
   int writes_ = 0;

@@ -13,9 +13,9 @@ namespace {
 TEST(ReactionMeter, KeepsMeasuringPodsBesideItsReplicaSet) {
   fixtures::SimCluster cluster({.seed = 1, .nodes = 1});
   ASSERT_TRUE(cluster.AwaitReady(30s));
-  const Result<ProbeSite> site = CreateProbeSite(cluster, "mark", api::Value::EmptyObject());
+  const Result<ProbeSite> site = CreateProbeSite(cluster, {.mark = "mark"});
   ASSERT_TRUE(site.ok());
-  ReactionMeter meter(cluster, *site);
+  ReactionMeter meter(cluster, *site, {});
   meter.MeasureControlPlane();
   meter.MeasurePods();
   cluster.Pump([] { return false; }, 1min);

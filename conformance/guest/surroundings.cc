@@ -9,8 +9,6 @@
 #include "conformance/guest/foreign_mutations.h"
 #include "conformance/guest/namespace_level.h"
 #include "conformance/guest/pod_additions.h"
-#include "conformance/guest/pod_rules.h"
-#include "conformance/test_image.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
@@ -32,20 +30,20 @@ void AddObjects(const Value& list, const client::Resource& resource, Surrounding
 bool EnforcesNetworkPolicies(Context& t) {
   if (t.id().starts_with("services/policies/") || t.id() == "properties/network/policies") return true;
   try {
-    return !IgnoresNetworkPolicies(t, TestNodes());
+    return !IgnoresNetworkPolicies(t, t.settings().image.nodes);
   } catch (const TestEnd&) {
     return true;  // only a connection that gets through shows the opposite
   }
 }
 
 // Many policies add a field only where it is missing, so the probe has as few fields as the cluster admits.
-Creation AdmitBarePod(fixtures::Cluster& cluster, const ProbeSite& site) {
-  const Value usual = ProbePod("sample", "sample", {}).Without({"spec", "automountServiceAccountToken"});
+Creation AdmitBarePod(Context& t, const ProbeSite& site) {
+  const Value usual = ProbePod(t.settings(), "sample", "sample", {}).Without({"spec", "automountServiceAccountToken"});
   const Value& container = usual["spec"]["containers"][0];
   const auto with = [&](const Value& own) { return usual.With({"spec", "containers"}, api::Arr({own})); };
   const Value bare = with(container.Without("resources").Without("securityContext"));
   for (const Value& pod : {bare.Without({"spec", "securityContext"}), with(container.Without("resources")), usual}) {
-    if (const api::ApiResult<Value> made = DryRunPod(cluster, site.ns, pod); made.ok()) {
+    if (const api::ApiResult<Value> made = DryRunPod(t.cluster(), site.ns, pod); made.ok()) {
       return {client::kPods, pod, *made, "", true};
     }
   }
@@ -56,8 +54,8 @@ void ObservePods(Context& t, const ProbeSite& site, Surroundings& surroundings) 
   const std::optional<std::string> mutator = MutatorOf(t, client::kPods);
   // Without a webhook or a policy, a changed pod may be the bug itself.
   if (mutator == "") return;
-  const Creation probe = AdmitBarePod(t.cluster(), site);
-  if (mutator) surroundings.pod_additions = AdditionsTo(probe.sent, probe.made, CurrentPodRules().defaulted);
+  const Creation probe = AdmitBarePod(t, site);
+  if (mutator) surroundings.pod_additions = AdditionsTo(probe.sent, probe.made, t.settings().rules.defaulted);
   for (const std::string& path : ChangesByAdmission(probe.sent, probe.made)) {
     if (path == "spec.priorityClassName" && surroundings.Has(client::kPriorityClasses)) continue;
     if (!mutator || !IsImitable(path)) surroundings.other_pod_changes.push_back(path);

@@ -60,7 +60,7 @@ void DefineChaosFlags(const std::string& action, Flags& parser, ChaosFlags& flag
   parser.Text("context", &flags.trial.ground.context);
   parser.Boolean("allow-disruptive", &flags.allow_disruptive);
   parser.Boolean("allow-data-loss", &flags.allow_data_loss);
-  parser.Text("conform", &flags.conform);
+  parser.List("conform", &flags.conform);
   parser.Integer("seed", &raw.seed);
   parser.Integer("seeds", &flags.trial.seeds);
   parser.Text("run-id", &flags.trial.run_id);
@@ -91,6 +91,7 @@ Status CheckFlagsOfRun(const Flags& parser, const ChaosFlags& flags) {
   if (parser.Given("seed") && flags.trial.seed == 0) {
     (void)parser.CheckExceptions({.name = "with the value 0", .ignores = {"seed"}});
   }
+  if (parser.Given("conform") && flags.conform.empty()) return WrongUsage("--conform must not be empty");
   if (flags.trial.ground.foreign()) {
     return parser.CheckExceptions({.name = "on your own cluster", .refuses = {"backend"}});
   }

@@ -15,8 +15,8 @@ struct ChaosFlags {
   bool allow_disruptive = false;
   bool allow_data_loss = false;
   bool json = false;
-  std::string conform;     // an area of the catalogue
-  bool has_ended = false;  // for `clean`
+  std::vector<std::string> conform;  // areas of the catalogue
+  bool has_ended = false;            // for `clean`
   bool new_seed = false;
   std::vector<std::string> only;  // names and kinds of faults
   bool dry_run = false;

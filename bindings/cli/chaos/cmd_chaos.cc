@@ -12,8 +12,8 @@
 #include "bindings/cli/chaos/write_objects.h"
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "bindings/cli/conform/conform_options.h"
 #include "bindings/cli/judging_flags.h"
-#include "bindings/cli/subcommand.h"
 #include "chaos/experiments/host/experiment_file.h"
 #include "chaos/experiments/host/local_runs.h"
 #include "chaos/experiments/runner/plan/coverage.h"
@@ -154,15 +154,19 @@ int RunConformUnder(const std::string& name, const ChaosFlags& flags, const std:
   if (trial.ground.foreign()) {
     return Complain("chaos", "--conform works only on the bundled cluster; use --backend sim or process", kUsage);
   }
-  std::vector<std::string> words = {"conform", "--area=" + flags.conform, "--experiment=" + name,
-                                    "--backend=" + trial.ground.backend, "--seeds=" + std::to_string(trial.seeds)};
-  if (trial.seed != 0) words.push_back("--seed=" + std::to_string(trial.seed));
-  if (!output.empty()) words.push_back("--out=" + output);
-  if (flags.dry_run) words.emplace_back("--dry-run");
+  const bool is_sim = trial.ground.backend == "sim";
+  ConformCommand conform;
+  conform.backends = {is_sim ? fixtures::Backend::kSim : fixtures::Backend::kProcess};
+  conform.selection.areas = flags.conform;
+  conform.shape.experiment = name;
+  conform.stock = trial.ground.stock_flags;
+  if (trial.seed != 0) conform.seed = trial.seed;
+  conform.seeds = trial.seeds;
+  conform.out = output;
+  conform.dry_run = flags.dry_run;
   // Each test has a cluster of its own, which waits for the faults most of the time.
-  if (trial.ground.backend == "process" && !trial.ground.stock.any()) words.emplace_back("--jobs=8");
-  std::ranges::copy(trial.ground.stock_flags.Words(), std::back_inserter(words));
-  return RunSubcommand(std::move(words));
+  if (!is_sim && !conform.stock.given()) conform.jobs = 8;
+  return RunConformCommand(CompleteConformCommand(conform, trial.arguments));
 }
 
 // Returns the experiment, or the exit code of a run that must not begin.

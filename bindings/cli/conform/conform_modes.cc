@@ -9,7 +9,7 @@ using fixtures::Backend;
 using Modes = std::vector<Flags::Exceptions>;
 
 void AddStoreModes(const ClusterShape& shape, Modes& modes) {
-  const bool is_running = shape.etcd.given();
+  const bool is_running = shape.etcd.has_value();
   modes.push_back({.name = is_running ? "with --etcd-endpoints" : "with --etcd",
                    .ignores = {"nodes", "log-level"},
                    .refuses = {"experiment", "etcd-servers", "apiservers", "real-containers", "image", "docker-config",
@@ -18,7 +18,7 @@ void AddStoreModes(const ClusterShape& shape, Modes& modes) {
   if (!is_running) modes.back().ignores.emplace_back("allow-disruptive");
 }
 
-void AddBackendModes(const ConformOptions& options, Modes& modes) {
+void AddBackendModes(const ConformCommand& options, Modes& modes) {
   const ClusterShape& shape = options.shape;
   if (options.backends == std::vector{Backend::kRemote}) {
     modes.push_back({.name = "on your own cluster",
@@ -28,7 +28,7 @@ void AddBackendModes(const ConformOptions& options, Modes& modes) {
       modes.push_back({.name = "with --faults on your own cluster", .ignores = {"jobs"}, .refuses = {"quick"}});
     return;
   }
-  if (!shape.stock.given() && (shape.etcd.given() || !shape.etcd_binary.empty())) return AddStoreModes(shape, modes);
+  if (shape.IsStoreAlone()) return AddStoreModes(shape, modes);
   modes.push_back({.name = "on a cluster that kubeproof starts", .ignores = {"allow-disruptive"}});
   if (options.backends == std::vector{Backend::kSim}) {
     modes.push_back({.name = "with --backend sim",
@@ -47,7 +47,7 @@ void AddBackendModes(const ConformOptions& options, Modes& modes) {
   }
 }
 
-void AddActionModes(const ConformOptions& options, Modes& modes) {
+void AddActionModes(const ConformCommand& options, Modes& modes) {
   if (options.list) {
     modes.push_back({.name = "with --list",
                      .ignores = {"out", "baseline", "dry-run", "check-determinism", "transcripts", "for", "strict"}});
@@ -84,7 +84,7 @@ void AddActionModes(const ConformOptions& options, Modes& modes) {
 
 }  // namespace
 
-Status CheckModes(const Flags& flags, const ConformOptions& options) {
+Status CheckModes(const Flags& flags, const ConformCommand& options) {
   if (!options.clean_up.empty()) {
     return flags.CheckMode({.name = "with --clean-up",
                             .uses = {"clean-up", "kubeconfig", "context", "backend", "timeout"},

@@ -7,6 +7,6 @@
 namespace kp::cli {
 
 // Warns of flags without effect, and refuses those that would make a pass claim more than it shows.
-Status CheckModes(const Flags& flags, const ConformOptions& options);
+Status CheckModes(const Flags& flags, const ConformCommand& options);
 
 }  // namespace kp::cli

@@ -4,7 +4,9 @@
 #include <string_view>
 
 #include "bindings/cli/conform/conform_modes.h"
+#include "bindings/cli/conform/replay_commands.h"
 #include "bindings/cli/upgrade/release_flag.h"
+#include "bindings/cli/version.h"
 #include "conformance/engine/clean_up.h"
 #include "conformance/engine/quick_run.h"
 #include "conformance/engine/retries.h"
@@ -12,9 +14,11 @@
 #include "conformance/guest/pod_patch.h"
 #include "fixtures/options/flags.h"
 #include "fixtures/user/files/whole_file.h"
+#include "fixtures/user/images/docker_config.h"
 #include "fixtures/user/secrets/command_line.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/strings.h"
+#include "reference/containers/registry/reference.h"
 #include "reports/replay_command.h"
 
 namespace kp::cli {
@@ -41,16 +45,16 @@ struct Texts {
   std::string upgrade_to;
 };
 
-void Define(Flags& flags, ConformOptions& options, Texts& texts) {
+void Define(Flags& flags, ConformCommand& options, Texts& texts) {
   flags.Text("backend", &texts.backend);
   flags.Text("kubeconfig", &options.shape.kubeconfig);
   flags.Text("context", &options.shape.context);
   flags.OptionalText("clean-up", std::string(kAllRuns), &texts.clean_up);
-  flags.Text("image", &options.shape.image);
-  flags.Text("docker-config", &options.shape.docker_config);
+  flags.Text("image", &options.image);
+  flags.Text("docker-config", &options.docker_config);
   flags.List("namespace-labels", &texts.labels);
   flags.Boolean("fresh-namespaces", &options.shape.fresh_namespaces);
-  flags.Text("pod-patch", &options.shape.pod_patch_file);
+  flags.Text("pod-patch", &options.pod_patch_file);
   flags.Integer("seeds", &options.seeds);
   flags.Text("seed", &texts.seed);
   flags.DurationText("for", &texts.duration);
@@ -89,14 +93,14 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.Integer("members", &options.shape.members);
   flags.Integer("nodes", &options.shape.nodes);
   flags.List("emulated-version", &texts.versions);
-  options.shape.stock.AddTo(flags);
+  options.stock.AddTo(flags);
   flags.Integer("apiservers", &options.shape.apiservers);
   flags.Text("upgrade-to", &texts.upgrade_to);
   flags.Text("etcd-servers", &options.shape.etcd_servers);
   flags.Boolean("real-containers", &options.shape.real_containers);
   flags.Choice("ip-family", {"ipv4", "dual"}, &options.shape.ip_family);
   flags.Text("cni", &options.shape.cni);
-  options.shape.etcd.AddTo(flags);
+  options.etcd.AddTo(flags);
   flags.Text("etcd", &options.shape.etcd_binary);
   flags.Text("expected-failures", &options.expected_failures);
   flags.Text("extra-expected-failures", &options.extra_expected_failures);
@@ -177,8 +181,8 @@ Status ParseLabels(const std::vector<std::string>& labels, api::Value& into) {
   return Status::Ok();
 }
 
-Status ReadPodPatch(ConformOptions& options) {
-  const std::string& file = options.shape.pod_patch_file;
+Status ReadPodPatch(ConformCommand& options) {
+  const std::string& file = options.pod_patch_file;
   if (file.empty()) return Status::Ok();
   if (options.backends[0] != Backend::kRemote) return Invalid("--pod-patch works only with --kubeconfig");
   const Result<std::string> text = ReadText(file);
@@ -189,15 +193,14 @@ Status ReadPodPatch(ConformOptions& options) {
   return Status::Ok();
 }
 
-Status MakeSense(const Texts& texts, ConformOptions& options) {
+Status MakeSense(const Texts& texts, ConformCommand& options) {
   const bool elsewhere = !options.shape.kubeconfig.empty() || !options.shape.context.empty() || options.print_rbac;
   Result<std::vector<Backend>> backends = ParseBackends(texts.backend, elsewhere);
   if (!backends.ok()) return backends.error();
   options.backends = *backends;
-  const bool foreign_store = options.shape.etcd.given() || !options.shape.etcd_binary.empty();
-  const bool is_stock = options.shape.stock.given();
+  const bool foreign_store = options.etcd.given() || !options.shape.etcd_binary.empty();
+  const bool is_stock = options.stock.given();
   const bool on_processes = foreign_store || ((is_stock || options.shape.apiservers != 1) && !elsewhere);
-  if (Status status = options.shape.stock.Check(options.shape.real_containers); !status.ok()) return status;
   if (texts.backend.empty() && on_processes) options.backends = {Backend::kProcess};
   if (!texts.seed.empty()) {
     Result<uint64_t> seed = ParseSeed(texts.seed);
@@ -211,12 +214,10 @@ Status MakeSense(const Texts& texts, ConformOptions& options) {
   }
   if (Status status = ParseTime("timeout", texts.timeout, options.timeout); !status.ok()) return status;
   if (Status status = ParseTime("for", texts.duration, options.duration); !status.ok()) return status;
-  // There tests wait longer for single things than ours may take as a whole.
-  if (options.backends[0] == Backend::kRemote || is_stock) options.job_timeout = 10min;
-  if (options.shape.slow) options.job_timeout = 15min;
-  // A test includes its recoveries, each of which may take six minutes.
-  if (options.backends[0] == Backend::kRemote && options.shape.faults) options.job_timeout = 30min;
-  if (Status status = ParseTime("job-timeout", texts.job_timeout, options.job_timeout); !status.ok()) return status;
+  if (!texts.job_timeout.empty()) {
+    if (Status status = ParseTime("job-timeout", texts.job_timeout, options.chosen_job_timeout.emplace()); !status.ok())
+      return status;
+  }
   if (Status status = ParseLogLevel(texts.log_level, options.shape.log_level); !status.ok()) return status;
   if (Status status = ParseTls(texts.tls, options.shape.tls); !status.ok()) return status;
   if (Status status = ParseCleanUp(texts.clean_up, options.clean_up); !status.ok()) return status;
@@ -230,18 +231,39 @@ Status MakeSense(const Texts& texts, ConformOptions& options) {
     options.shape.upgrade_to = *next;
   }
   options.rerun_from = texts.rerun;
-  if (options.shape.quick) options.selection.quick = QuickSelection(options.shape.required_add_ons);
-  // What others have never promised is no fault of theirs. Whoever names a behaviour means it.
-  const bool named = !options.selection.ids.empty() || !options.rerun_from.empty() || !options.worlds.empty();
-  if ((options.backends[0] == Backend::kRemote || is_stock) && options.selection.profile.empty() && !named) {
-    options.selection.profile = "upstream";
-  }
   return Status::Ok();
 }
 
-Status CheckForeignStore(const ConformOptions& options) {
-  const bool running = options.shape.etcd.given();
-  if (options.shape.stock.given()) return Status::Ok();
+void SetDefaults(ConformCommand& options) {
+  const bool is_remote = options.backends[0] == Backend::kRemote;
+  const bool is_upstream = is_remote || options.stock.given();
+  // There tests wait longer for single things than ours may take as a whole.
+  if (is_upstream) options.job_timeout = 10min;
+  if (options.shape.slow) options.job_timeout = 15min;
+  // A test includes its recoveries, each of which may take six minutes.
+  if (is_remote && options.shape.faults) options.job_timeout = 30min;
+  options.job_timeout = options.chosen_job_timeout.value_or(options.job_timeout);
+  if (options.shape.quick) options.selection.quick = QuickSelection(options.shape.required_add_ons);
+  // What others have never promised is no fault of theirs. Whoever names a behaviour means it.
+  const bool named = !options.selection.ids.empty() || !options.rerun_from.empty() || !options.worlds.empty();
+  if (is_upstream && options.selection.profile.empty() && !named) options.selection.profile = "upstream";
+}
+
+Status ChooseImage(ConformCommand& options) {
+  conformance::ImageSettings& chosen = options.shape.image;
+  if (!options.image.empty()) chosen = {.name = options.image, .is_named = true};
+  const auto image = containers::ParseImageReference(chosen.name);
+  if (!image.ok()) return Invalid("--image " + Quote(options.image) + ": " + image.status().message());
+  if (options.docker_config.empty()) return Status::Ok();
+  const auto login = PullSecretFor(*image, options.docker_config);
+  if (!login.ok()) return Invalid(login.status().message());
+  chosen.login = *login;
+  return login->empty() ? Invalid(options.docker_config + " has no credentials for " + image->host) : Status::Ok();
+}
+
+Status CheckForeignStore(const ConformCommand& options) {
+  const bool running = options.etcd.given();
+  if (options.stock.given()) return Status::Ok();
   if (!running && options.shape.etcd_binary.empty()) return Status::Ok();
   if (running && !options.shape.etcd_binary.empty())
     return Invalid("--etcd-endpoints and --etcd cannot be used together");
@@ -253,10 +275,10 @@ Status CheckForeignStore(const ConformOptions& options) {
   return Status::Ok();
 }
 
-Status CheckUpgrade(const ConformOptions& options) {
+Status CheckUpgrade(const ConformCommand& options) {
   const ClusterShape& shape = options.shape;
   if (shape.upgrade_to == 0) return Status::Ok();
-  const bool has_other_store = shape.etcd.given() || !shape.etcd_binary.empty() || !shape.etcd_servers.empty();
+  const bool has_other_store = options.etcd.given() || !shape.etcd_binary.empty() || !shape.etcd_servers.empty();
   if (has_other_store) return Invalid("--upgrade-to cannot be used with --etcd, --etcd-endpoints or --etcd-servers");
   if (options.backends[0] == Backend::kRemote) {
     return Invalid("--upgrade-to works only on the bundled cluster; use --backend sim or process");
@@ -270,30 +292,29 @@ Status CheckUpgrade(const ConformOptions& options) {
   return shape.upgrade_to > shape.release ? Status::Ok() : Invalid("--upgrade-to needs an older --emulated-version");
 }
 
-Status CheckStock(const ConformOptions& options) {
+Status CheckStock(const ConformCommand& options) {
   const ClusterShape& shape = options.shape;
   if (shape.apiservers < 1 || shape.apiservers > 5) return Invalid("--apiservers: expected 1 to 5");
-  if (!shape.stock.given() && shape.apiservers == 1) return Status::Ok();
+  if (!options.stock.given() && shape.apiservers == 1) return Status::Ok();
   if (options.backends != std::vector{Backend::kProcess}) {
     return Invalid("--kubernetes and --apiservers work only with --backend process");
   }
-  if (!shape.stock.given()) return Status::Ok();
-  if (shape.release != kNewestRelease || shape.upgrade_to != 0 || shape.etcd.given()) {
+  if (!options.stock.given()) return Status::Ok();
+  if (shape.release != kNewestRelease || shape.upgrade_to != 0 || options.etcd.given()) {
     return Invalid("--kubernetes cannot be used with --emulated-version, --upgrade-to or --etcd-endpoints");
   }
   if (!shape.etcd_binary.empty() && !shape.etcd_servers.empty()) {
     return Invalid("--etcd and --etcd-servers cannot be used together");
   }
-  const bool has_own_plugins = shape.stock.Has(fixtures::StockComponent::kKubelet) && !shape.cni.empty();
+  const bool has_own_plugins = options.stock.Has(fixtures::StockComponent::kKubelet) && !shape.cni.empty();
   return has_own_plugins ? Invalid("--cni works only with the bundled kubelet") : Status::Ok();
 }
 
-Status CheckTogether(const ConformOptions& options) {
+Status CheckTogether(const ConformCommand& options) {
   if (Status status = CheckStock(options); !status.ok()) return status;
   if (!options.shape.cni.empty() && !options.shape.real_containers) return Invalid("--cni needs --real-containers");
   if (Status status = CheckUpgrade(options); !status.ok()) return status;
   const bool remote = options.backends[0] == Backend::kRemote;
-  if (const auto store = options.shape.etcd.Resolve(); !store.ok()) return store.status();
   if (Status status = CheckForeignStore(options); !status.ok()) return status;
   const std::string& profile = options.selection.profile;
   if (!remote && !options.shape.kubeconfig.empty()) return Invalid("--kubeconfig works only with --backend remote");
@@ -332,7 +353,7 @@ Status CheckTogether(const ConformOptions& options) {
         "--faults kills, pauses and partitions parts of your cluster; add --allow-disruptive to consent, or --dry-run "
         "to see these faults");
   }
-  if (!options.shape.experiment.empty() && (remote || options.shape.faults || options.shape.etcd.given())) {
+  if (!options.shape.experiment.empty() && (remote || options.shape.faults || options.etcd.given())) {
     return Invalid(
         "--experiment works only with --backend sim or process, and cannot be used with --faults or --etcd-endpoints");
   }
@@ -351,17 +372,40 @@ Status CheckTogether(const ConformOptions& options) {
   return Status::Ok();
 }
 
+Status Validate(ConformCommand& options) {
+  if (Status status = options.stock.Check(options.shape.real_containers); !status.ok()) return status;
+  options.shape.stock = options.stock;
+  const Result<fixtures::ForeignStoreOptions> store = options.etcd.Resolve();
+  if (!store.ok()) return store.status();
+  if (options.etcd.given()) options.shape.etcd = *store;
+  SetDefaults(options);
+  return CheckTogether(options);
+}
+
+Result<ConformCommand> Finished(ConformCommand options, const std::vector<std::string>& arguments) {
+  if (Status status = ReadPodPatch(options); !status.ok()) return status;
+  if (Status status = ChooseImage(options); !status.ok()) return status;
+  if (options.backends[0] == Backend::kRemote) options.shape.real_containers = false;
+  options.tool = "kubeproof " + std::string(Version());
+  options.command = "kubeproof " + reports::ShellLine(PublicArguments(arguments));
+  const auto given = std::make_shared<const ConformCommand>(options);
+  options.shape.replay_command = [given](const conformance::Job& job) { return ConformReplayCommand(*given, job); };
+  options.shape.clean_up_command = [given](const std::string& mark) {
+    return ConformCleanUpCommand(given->shape, mark);
+  };
+  return options;
+}
+
 }  // namespace
 
-Result<ConformOptions> ParseConformOptions(int argc, char** argv) {
-  ConformOptions options;
+Result<ConformCommand> CompleteConformCommand(ConformCommand options, const std::vector<std::string>& arguments) {
+  if (Status status = Validate(options); !status.ok()) return status;
+  return Finished(std::move(options), arguments);
+}
+
+Result<ConformCommand> ParseConformCommand(int argc, char** argv) {
+  ConformCommand options;
   Texts texts;
-  options.command = "kubeproof " + reports::ShellLine(PublicArguments({argv, argv + argc}));
-  bool members_given = false;
-  for (int i = 0; i < argc; ++i) {
-    const std::string_view argument = argv[i];
-    members_given |= argument.starts_with("--members");
-  }
   Flags flags("conform");
   Define(flags, options, texts);
   if (Status status = flags.Parse(argc, argv); !status.ok()) return status;
@@ -369,12 +413,10 @@ Result<ConformOptions> ParseConformOptions(int argc, char** argv) {
   if (flags.Given("tests") && options.tests.empty()) return Invalid("--tests must not be empty");
   if (Status status = MakeSense(texts, options); !status.ok()) return status;
   // Of one member nothing may be broken.
-  if (options.shape.faults && !members_given) options.shape.members = 3;
-  if (Status status = CheckTogether(options); !status.ok()) return status;
+  if (options.shape.faults && !flags.Given("members")) options.shape.members = 3;
+  if (Status status = Validate(options); !status.ok()) return status;
   if (Status status = CheckModes(flags, options); !status.ok()) return status;
-  if (Status status = ReadPodPatch(options); !status.ok()) return status;
-  if (options.backends[0] == Backend::kRemote) options.shape.real_containers = false;
-  return options;
+  return Finished(std::move(options), {argv, argv + argc});
 }
 
 }  // namespace kp::cli

@@ -1,46 +1,40 @@
-// What `kubeproof conform` was asked for.
+// The command line of `kubeproof conform`: the options of the engine, and those that only the front end uses.
 #pragma once
 
-#include <cstdint>
+#include <optional>
 #include <string>
-#include <vector>
 
-#include "conformance/engine/backend_host.h"
-#include "conformance/selection.h"
-#include "fixtures/backends/cluster/cluster.h"
+#include "conformance/engine/run_options.h"
+#include "fixtures/options/etcd_access.h"
+#include "fixtures/options/stock_flags.h"
 
 namespace kp::cli {
 
-struct ConformOptions {
-  std::vector<fixtures::Backend> backends;
-  ClusterShape shape;
-  conformance::Selection selection;
-  std::vector<std::string> tests;  // files and directories of tests in Python
-  std::string rerun_from;          // run folder; "" for no rerun
-  std::string worlds;              // file of kept worlds: these alone
-  uint64_t seed = 1;
-  int seeds = 1;
-  Duration duration{};  // further seeds are started for this long; 0: none
-  bool strict = false;  // known contradictions fail
-  int jobs = 0;         // 0: as many as there are cores
-  Duration timeout{};   // of the whole command; 0: none
-  Duration job_timeout = 120s;
-  std::string out;                      // run folder; "": runs/<time>
-  std::string expected_failures;        // file; "": the ones we know of the server's version
-  std::string extra_expected_failures;  // file; "": none
-  std::string messages;                 // "exact" or "any"; "": as conformance::Job has it
-  std::string baseline;                 // a run's directory or its results.json; "": none
-  int retries = 0;
+struct ConformCommand : ConformOptions {
+  // CompleteConformCommand turns these into fields of `shape`.
+  StockFlags stock;
+  EtcdAccess etcd;
+  std::string image;
+  std::string docker_config;
+  std::string pod_patch_file;
+  std::optional<Duration> chosen_job_timeout;
+
+  Duration timeout{};    // of the whole command; 0: none
   std::string clean_up;  // the mark of a run whose leftovers go, or "all"; "": this is a run
   bool list = false;
   bool dry_run = false;
   bool print_rbac = false;
   bool check_determinism = false;
   bool transcripts = false;
-  std::string command;  // as typed, for the report
 };
 
-// kInvalidArgument: one line that says what is wrong.
-Result<ConformOptions> ParseConformOptions(int argc, char** argv);
+// The errors of both are kInvalidArgument, with one line that says what is wrong.
+Result<ConformCommand> ParseConformCommand(int argc, char** argv);
+// For another command that fills in the fields itself: sets the defaults that depend on other fields, checks the
+// combination, and reads the files that it names. `arguments` are the words after "kubeproof", for the report.
+Result<ConformCommand> CompleteConformCommand(ConformCommand options, const std::vector<std::string>& arguments);
+
+// Calls the engine, prints its progress and its result, and returns the exit code. An error is printed instead.
+int RunConformCommand(Result<ConformCommand> command);
 
 }  // namespace kp::cli

@@ -14,10 +14,8 @@
 #include "conformance/engine/left_out.h"
 #include "conformance/engine/progress.h"
 #include "conformance/engine/sim_host.h"
-#include "conformance/test_image.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
 #include "properties/property.h"
-#include "reports/render.h"
 
 namespace kp::cli {
 namespace {
@@ -29,11 +27,11 @@ using reports::Outcome;
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-Result<ConformOptions> Parse(std::vector<std::string> arguments) {
+Result<ConformCommand> Parse(std::vector<std::string> arguments) {
   arguments.insert(arguments.begin(), "conform");
   std::vector<char*> argv;
   for (std::string& argument : arguments) argv.push_back(argument.data());
-  return ParseConformOptions(static_cast<int>(argv.size()), argv.data());
+  return ParseConformCommand(static_cast<int>(argv.size()), argv.data());
 }
 
 TEST(ConformOptions, AreTheUsualRunByDefault) {
@@ -188,15 +186,20 @@ TEST(ConformOptions, SayInOneLineWhatIsWrong) {
 
 class FakeHost : public BackendHost {
  public:
-  Backend backend() const override { return Backend::kSim; }
+  FakeHost() : BackendHost(Backend::kSim, Parse({})->shape) {}
   conformance::Capabilities Offers(const Entry&) const override { return {{"nodes", 3}}; }
-  reports::TestResult Run(const conformance::Job&, const Entry&) override { return {}; }
-  std::string ServerIdentity() const override { return "fake"; }
-  std::string RecipeFlags() const override { return "--backend sim"; }
+  conformance::JobReport Run(const conformance::Job& job, const Entry&) override {
+    conformance::JobReport report = conformance::ResultOf(job);
+    report.result.outcome = Outcome::kPass;
+    report.spare_namespace = "spare";
+    report.disturbances = {{Time(1s), Time(2s)}};
+    report.lost_recovery = "etcd\nis down";
+    return report;
+  }
 };
 
 Plan PlanOf(const Entry& entry, const std::vector<Behaviour>& behaviours, SeedRange seeds = {}) {
-  static std::vector<std::unique_ptr<BackendHost>> hosts;
+  static Hosts hosts;
   if (hosts.empty()) hosts.push_back(std::make_unique<FakeHost>());
   return MakePlan({&entry}, behaviours, hosts, seeds);
 }
@@ -235,7 +238,7 @@ TEST(KeptWorlds, AreReadLineByLine) {
 }
 
 TEST(KeptWorlds, RunWithTheirOwnSeedsAlone) {
-  static std::vector<std::unique_ptr<BackendHost>> hosts;
+  static Hosts hosts;
   if (hosts.empty()) hosts.push_back(std::make_unique<FakeHost>());
   const Entry entry{.id = "a/b/c", .runs_on = {"sim"}};
   const Plan plan = PlanWorlds({{"a/b/c", 21}, {"a/b/c", 23}, {"a/b/d", 1}}, {&entry}, {{.id = "a/b/c"}}, hosts);
@@ -247,24 +250,27 @@ TEST(KeptWorlds, RunWithTheirOwnSeedsAlone) {
 const conformance::Job kJob{.behaviour = {.id = "a/b/c"}, .backend = "sim", .seed = 4, .recipe = "again"};
 
 TEST(JobResults, AResultCrossesThePipe) {
-  reports::RunRecord envelope;
-  envelope.results.push_back(conformance::ResultOf(kJob));
-  envelope.results[0].outcome = Outcome::kPass;
-  const EndedJob ended =
-      ResultOfEnd(kJob, {.kind = JobEnd::Kind::kDone, .output = reports::RenderJson(envelope), .duration = 3ms});
+  FakeHost host;
+  const Entry entry;
+  const conformance::JobReport ended =
+      ReportOfEnd(kJob, {.kind = JobEnd::Kind::kDone, .output = RunAndPrint({kJob, &entry, &host}), .duration = 3ms});
+  EXPECT_EQ(ended.spare_namespace, "spare");
+  EXPECT_THAT(ended.disturbances, ElementsAre(std::pair(Time(1s), Time(2s))));
+  EXPECT_EQ(ended.lost_recovery, "etcd\nis down");
+  EXPECT_TRUE(ended.result.timeline.empty());
   EXPECT_FALSE(ended.crashed);
   EXPECT_EQ(ended.result.outcome, Outcome::kPass);
   EXPECT_EQ(ended.result.duration, 3ms);
 }
 
 TEST(JobResults, AJobWithoutResultFailedWithItsLastWords) {
-  const EndedJob ended =
-      ResultOfEnd(kJob, {.kind = JobEnd::Kind::kCrashed, .reason = "SIGSEGV", .stderr_tail = "ouch"});
+  const conformance::JobReport ended =
+      ReportOfEnd(kJob, {.kind = JobEnd::Kind::kCrashed, .reason = "SIGSEGV", .stderr_tail = "ouch"});
   EXPECT_TRUE(ended.crashed);
   EXPECT_EQ(ended.result.outcome, Outcome::kFail);
   EXPECT_EQ(ended.result.message, "crashed: SIGSEGV\nouch");
   EXPECT_EQ(ended.result.seed, 4u);
-  EXPECT_THAT(ResultOfEnd(kJob, {.kind = JobEnd::Kind::kDone, .output = "{"}).result.message, HasSubstr("truncated"));
+  EXPECT_THAT(ReportOfEnd(kJob, {.kind = JobEnd::Kind::kDone, .output = "{"}).result.message, HasSubstr("truncated"));
 }
 
 TEST(Progress, CountsJobsAndFailures) {
@@ -335,18 +341,19 @@ TEST(KillMatrix, AMutantIsAsExpectedWhenAllThatIsNamedNoticesAndFaultsAreNeeded)
 
 // What the catalogue says of nodes that cannot get the test image.
 TEST(RegisteredNodes, AreEnoughWithoutTheTestImage) {
-  conformance::UseTestImage("kubeproof/missing:v1");
   const auto host = MakeSimHost({});
   int tests = 0;
   for (const Behaviour& behaviour : conformance::RegisteredBehaviours()) {
     const Entry& entry = conformance::BuiltinCatalogue().entries.find(behaviour.id)->second;
     if (Needed(entry, "registered-nodes") == 0) continue;
     ++tests;
-    const reports::TestResult result = host->Run({.behaviour = behaviour, .backend = "sim"}, entry);
+    const reports::TestResult result =
+        host->Run({.behaviour = behaviour, .backend = "sim", .settings = {.image = {.name = "kubeproof/missing:v1"}}},
+                  entry)
+            .result;
     EXPECT_EQ(result.outcome, Outcome::kPass) << behaviour.name() << ": " << result.message;
   }
   EXPECT_GT(tests, 0);
-  conformance::UseTestImage(std::string(conformance::kBundledImage));
 }
 
 TEST(LeftOut, NamesTheWaysToTheTestImage) {

@@ -69,7 +69,7 @@ using Transcripts = std::pair<std::string, std::string>;
 
 // Runs each job of `which` twice; the two transcripts of each. After an early end, `aborted` has the reason, and some
 // transcripts are missing or empty.
-std::map<size_t, Transcripts> RunTwice(runtime::posix::PosixEnv& env, const Plan& plan, const ConformOptions& options,
+std::map<size_t, Transcripts> RunTwice(runtime::posix::PosixEnv& env, const Plan& plan, const ConformCommand& options,
                                        const std::vector<size_t>& which, bool with_entries, std::string& aborted) {
   std::map<size_t, Transcripts> transcripts;
   // Nor may it matter which worlds the process played before.
@@ -118,7 +118,7 @@ reports::TestResult Compare(const conformance::Job& job, const Transcripts& tran
 
 }  // namespace
 
-int CheckDeterminism(const Plan& plan, const ConformOptions& options) {
+int CheckDeterminism(const Plan& plan, const ConformCommand& options) {
   runtime::posix::PosixEnv env({.name = "kubeproof"});
   std::vector<size_t> all;
   for (size_t i = 0; i < plan.size(); ++i) all.push_back(i);
@@ -159,7 +159,7 @@ int CheckDeterminism(const Plan& plan, const ConformOptions& options) {
   return Conclude("conform", std::move(run), {.directory = options.out, .otherwise = DefaultDirectory::kLatest});
 }
 
-int PrintTranscripts(const Plan& plan, const ConformOptions& options) {
+int PrintTranscripts(const Plan& plan, const ConformCommand& options) {
   runtime::posix::PosixEnv env({.name = "kubeproof"});
   std::vector<std::string> lines(plan.size(), "no result\n");
   const int workers = options.jobs > 0 ? options.jobs : 2;

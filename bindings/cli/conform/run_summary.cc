@@ -10,7 +10,6 @@
 #include "conformance/engine/explorations.h"
 #include "conformance/engine/failure_list.h"
 #include "conformance/engine/health_output.h"
-#include "conformance/guest/guest_run.h"
 #include "reference/base/strings.h"
 #include "reports/changes.h"
 #include "reports/literal_text.h"
@@ -38,20 +37,13 @@ void PrintChanges(const RunRecord& run) {
 
 }  // namespace
 
-std::string ShowHealth(const conformance::HealthReport& health, RunRecord& run) {
-  std::printf("%s", HealthTable(health).c_str());
-  for (reports::Finding& finding : HealthFindings(health)) run.findings.push_back(std::move(finding));
-  return HealthFields(health);
-}
-
-void PrintSummary(const RunRecord& run, const std::vector<std::unique_ptr<BackendHost>>& hosts,
-                  const FaultTally& faults, int tls_worlds) {
+void PrintSummary(const ConformResult& ended) {
+  const RunRecord& run = ended.run;
+  if (ended.health) std::printf("%s", HealthTable(*ended.health).c_str());
   std::printf("%s%s", ListObstacles(run).c_str(), conformance::DescribeEntries(AcceptedFindings(), run).c_str());
   PrintChanges(run);
-  for (const auto& host : hosts) {
-    if (host->Guest() != nullptr) std::printf("%s", host->Guest()->summary().c_str());
-  }
-  std::printf("%s%s", faults.Table().c_str(), DescribeExplorations(run, IsVerbose()).c_str());
+  std::printf("%s%s%s", ended.load.c_str(), ended.faults.Table().c_str(),
+              DescribeExplorations(run, IsVerbose()).c_str());
   for (const std::string& backend : run.backends) {
     std::map<Outcome, int> counts;
     for (const reports::TestResult& result : run.results) {
@@ -71,10 +63,11 @@ void PrintSummary(const RunRecord& run, const std::vector<std::unique_ptr<Backen
                     ? ". To test only the store, use --etcd-endpoints or --etcd"
                     : "");
   }
-  if (tls_worlds > 0) std::printf("%d simulated clusters used real TLS on every connection\n", tls_worlds);
+  if (ended.tls_worlds > 0) std::printf("%d simulated clusters used real TLS on every connection\n", ended.tls_worlds);
   if (!run.mutant.empty())
     std::printf("mutant %s was enabled: this run tests the tests, not a cluster\n", run.mutant.c_str());
   if (!run.aborted.empty()) std::printf("aborted: %s\n", run.aborted.c_str());
+  if (ended.covers_whole_pages) std::printf("documentation: %s\n", reports::Describe(run.documentation.counts).c_str());
   std::fflush(stdout);
 }
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "chaos/run/run.h"
-#include "conformance/engine/etcd_access.h"
+#include "fixtures/options/etcd_access.h"
 #include "fixtures/options/stock_flags.h"
 
 namespace kp::cli {

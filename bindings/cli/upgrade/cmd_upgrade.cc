@@ -4,9 +4,9 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "bindings/cli/conform/conform_options.h"
 #include "bindings/cli/dry_run.h"
 #include "bindings/cli/judging_flags.h"
-#include "bindings/cli/subcommand.h"
 #include "bindings/cli/upgrade/upgrade_flags.h"
 #include "chaos/experiments/host/experiment_file.h"
 #include "chaos/experiments/upgrade/watched_upgrade.h"
@@ -108,19 +108,20 @@ int ShowWatch(const Experiment& experiment, const UpgradeFlags& flags) {
 
 int RunConformDuring(const UpgradeFlags& flags) {
   const TrialOptions& trial = flags.trial;
-  std::vector<std::string> words = {"conform",
-                                    "--area=" + flags.conform,
-                                    "--emulated-version=" + chaos::ReleaseName(flags.upgrade.from),
-                                    "--upgrade-to=" + chaos::ReleaseName(flags.upgrade.to),
-                                    "--backend=" + (trial.ground.backend.empty() ? "sim" : trial.ground.backend),
-                                    "--seeds=" + std::to_string(trial.seeds)};
-  if (trial.seed != 0) words.push_back("--seed=" + std::to_string(trial.seed));
-  if (flags.nodes != 0) words.push_back("--nodes=" + std::to_string(flags.nodes));
-  if (!trial.output.empty()) words.push_back("--out=" + trial.output);
-  if (flags.plan) words.emplace_back("--dry-run");
+  const bool on_processes = trial.ground.backend == "process";
+  ConformCommand conform;
+  conform.backends = {on_processes ? fixtures::Backend::kProcess : fixtures::Backend::kSim};
+  conform.selection.areas = flags.conform;
+  conform.shape.release = flags.upgrade.from;
+  conform.shape.upgrade_to = flags.upgrade.to;
+  if (flags.nodes != 0) conform.shape.nodes = flags.nodes;
+  if (trial.seed != 0) conform.seed = trial.seed;
+  conform.seeds = trial.seeds;
+  conform.out = trial.output;
+  conform.dry_run = flags.plan;
   // One job is many tests, on clusters of their own.
-  if (trial.ground.backend == "process") words.emplace_back("--job-timeout=15m");
-  return RunSubcommand(std::move(words));
+  if (on_processes) conform.chosen_job_timeout = 15min;
+  return RunConformCommand(CompleteConformCommand(conform, trial.arguments));
 }
 
 void AddUpgrade(UpgradeFlags& flags) {

@@ -43,7 +43,7 @@ void DefineUpgradeFlags(Flags& parser, UpgradeFlags& flags, UpgradeTexts& texts)
   parser.DurationText("timeout", &texts.timeout);
   parser.Boolean("rollback", &flags.upgrade.rollback);
   parser.Boolean("during", &flags.upgrade.test_during);
-  parser.Text("conform", &flags.conform);
+  parser.List("conform", &flags.conform);
   parser.Boolean("dry-run", &flags.plan);
   parser.Integer("seed", &texts.seed);
   parser.Integer("seeds", &flags.trial.seeds);

@@ -11,8 +11,8 @@ namespace kp::cli {
 struct UpgradeFlags {
   std::string experiment;  // a file or a name of the library; "": the default one
   std::vector<std::string> manifests;
-  std::string conform;       // an area of the catalogue
-  std::string stock_target;  // --to, with --kubernetes: a version or a directory
+  std::vector<std::string> conform;  // areas of the catalogue
+  std::string stock_target;          // --to, with --kubernetes: a version or a directory
   bool plan = false;
   int nodes = 0;  // 0: those of the experiment
   Duration timeout = std::chrono::hours(2);

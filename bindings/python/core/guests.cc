@@ -5,9 +5,7 @@
 #include "conformance/engine/clean_up.h"
 #include "conformance/engine/cluster_survey.h"
 #include "conformance/guest/pod_patch.h"
-#include "conformance/guest/pod_rules.h"
 #include "conformance/guest/refusal.h"
-#include "conformance/test_image.h"
 #include "fixtures/backends/cluster/run_lease.h"
 #include "reference/api/codecs/plain_text.h"
 
@@ -16,8 +14,7 @@ namespace {
 
 // The patch decides which nodes take test pods.
 api::Value SurveyForGuest(Session&, const HeldCluster& held, const api::Value& pod_patch) {
-  conformance::UsePodRules({.patch = pod_patch});
-  const cli::ClusterSurvey survey = Must(cli::SurveyCluster(held->cluster()));
+  const cli::ClusterSurvey survey = Must(cli::SurveyCluster(held->cluster(), {.rules = {.patch = pod_patch}}));
   const bool lacks_nodes = survey.nodes >= 0 && survey.open_nodes == 0;
   return api::Arr(
       {survey.Identity(), cli::DrawMark(held->cluster().env().random()), lacks_nodes ? survey.WayToMoreNodes() : ""});
@@ -40,8 +37,8 @@ api::Value ReadPodPatch(Session&, const Bytes& bytes) {
 
 // The pod may be the subject of its test, so it gets none of the fields that the catalogue's pods have by default.
 api::Value PatchedPod(Session&, const api::Value& pod, const api::Value& patch) {
-  conformance::AllowPullsOfTestImage();  // the package chooses the pull policy itself
   conformance::FitOptions options{.patch = patch};
+  options.image.is_named = true;  // the package chooses the pull policy itself
   options.omitted.Add(conformance::PodAspect::kSecurity);
   options.omitted.Add(conformance::PodAspect::kResources);
   return conformance::FitPod(pod, options);

@@ -38,8 +38,8 @@ bool IsAbsent(const Value& object) { return object.is_null(); }
 bool Exists(const Value& object) { return !object.is_null(); }
 bool HasItems(const Value& list) { return !list["items"].empty(); }
 
-Value JobOf(const std::string& name, const Value& spec) {
-  return ProbeWorkload(name, spec)
+Value JobOf(const Examination& exam, const std::string& name, const Value& spec) {
+  return ProbeWorkload(exam.settings(), name, spec)
       .Without({"spec", "selector"})
       .With({"spec", "template", "spec", "restartPolicy"}, "Never");
 }
@@ -61,30 +61,32 @@ void AddWorkloads(Examination& exam, const std::string& node, Works& works) {
   };
   const std::string& name = exam.name();
   const Value one = Obj({{"replicas", 1}});
-  add("replicaset", "ReplicaSet", client::kReplicaSets, ProbeWorkload(name + "-r", one));
-  add("statefulset", "StatefulSet", client::kStatefulSets, ProbeWorkload(name + "-s", one.With("serviceName", name)));
-  add("deployment", "Deployment", client::kDeployments, ProbeWorkload(name + "-d", Obj({{"replicas", 0}})));
+  add("replicaset", "ReplicaSet", client::kReplicaSets, ProbeWorkload(exam.settings(), name + "-r", one));
+  add("statefulset", "StatefulSet", client::kStatefulSets,
+      ProbeWorkload(exam.settings(), name + "-s", one.With("serviceName", name)));
+  add("deployment", "Deployment", client::kDeployments,
+      ProbeWorkload(exam.settings(), name + "-d", Obj({{"replicas", 0}})));
   works.back().target = exam.site().PathOf(client::kReplicaSets) + "?labelSelector=app%3D" + name + "-d";
-  add("job", "Job", client::kJobs, JobOf(name + "-j", Value::EmptyObject()));
+  add("job", "Job", client::kJobs, JobOf(exam, name + "-j", Value::EmptyObject()));
   // A queueing system suspends new Jobs, and the controller then only reports that.
   works.back().target = exam.site().PathOf(client::kJobs, name + "-j");
   works.back().is_done = [](const Value& job) {
     return !job["status"]["conditions"].empty() || job["status"]["active"].AsInt() > 0;
   };
-  add("daemonset", "DaemonSet", client::kDaemonSets, ProbeWorkload(name + "-n", Value::EmptyObject()));
+  add("daemonset", "DaemonSet", client::kDaemonSets, ProbeWorkload(exam.settings(), name + "-n", Value::EmptyObject()));
   if (node.empty()) {
     works.back().target = exam.site().PathOf(client::kDaemonSets, name + "-n");
     works.back().is_done = [](const Value& set) { return set["status"]["observedGeneration"].AsInt() > 0; };
   } else {
     const Value field = Obj({{"key", "metadata.name"}, {"operator", "In"}, {"values", Arr({node})}});
-    const Value spec = ProbePod(name, name, {"sleep"})["spec"].With(
+    const Value spec = ProbePod(exam.settings(), name, name, {"sleep"})["spec"].With(
         {"affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms"},
         Arr({Obj({{"matchFields", Arr({field})}})}));
     works.back().object = works.back().object.With({"spec", "template", "spec"}, spec);
   }
   if (!exam.options().is_thorough) return;
   add("replicationcontroller", "ReplicationController", client::kReplicationControllers,
-      ProbeWorkload(name + "-c", one).Without({"spec", "selector"}));
+      ProbeWorkload(exam.settings(), name + "-c", one).Without({"spec", "selector"}));
   works.back().standing = kExpected;
 }
 
@@ -157,10 +159,10 @@ void AddStatusWriters(Examination& exam, Works& works) {
       with_spec(Obj({{"maxUnavailable", 1}, {"selector", nothing}})),
       [](const Value& budget) { return budget["status"]["observedGeneration"].AsInt() > 0; });
   add("ttl-after-finished", "TTL-after-finished", client::kJobs,
-      JobOf("finished", Obj({{"completions", 0}, {"ttlSecondsAfterFinished", 0}})), [](const Value& job) {
+      JobOf(exam, "finished", Obj({{"completions", 0}, {"ttlSecondsAfterFinished", 0}})), [](const Value& job) {
         return job.is_null() || job["metadata"].Has("deletionTimestamp") || job["spec"]["suspend"].AsBool();
       });
-  const Value job = JobOf("scheduled", Obj({{"suspend", true}})).Without("metadata");
+  const Value job = JobOf(exam, "scheduled", Obj({{"suspend", true}})).Without("metadata");
   const std::string missed = FormatRfc3339(exam.ServerTime() - 90s);
   const std::string cron =
       add("cronjob", "CronJob", client::kCronJobs, with_spec(Obj({{"schedule", "* * * * *"}, {"jobTemplate", job}})),
@@ -194,7 +196,7 @@ void AddCreators(Examination& exam, Works& works) {
                    Exists});
   const Value volume = Obj({{"name", "v"}, {"ephemeral", Value().With({"volumeClaimTemplate", "spec"}, ClaimSpec())}});
   works.push_back({"ephemeral-volume", "ephemeral volume", kExpected, client::kPods,
-                   UnschedulableProbePod(name).With({"spec", "volumes"}, Arr({volume})), nullptr,
+                   UnschedulableProbePod(exam.settings(), name).With({"spec", "volumes"}, Arr({volume})), nullptr,
                    site.PathOf(client::kPersistentVolumeClaims, name + "-v"), Exists});
   works.push_back({"persistentvolume-binder", "PersistentVolume binder", kExpected, client::kPersistentVolumeClaims,
                    ObjectNamed(name).With("spec", ClaimSpec()), nullptr,
@@ -209,7 +211,7 @@ void AddCreators(Examination& exam, Works& works) {
   const Value token = ObjectNamed(name)
                           .With("type", "kubernetes.io/service-account-token")
                           .With({"metadata", "annotations", "kubernetes.io/service-account.name"},
-                                UnschedulableProbePod(name)["spec"]["serviceAccountName"]);
+                                UnschedulableProbePod(exam.settings(), name)["spec"]["serviceAccountName"]);
   works.push_back({"serviceaccount-token", "ServiceAccount token", kOptional, client::kSecrets, token, nullptr,
                    site.PathOf(client::kSecrets, name),
                    [](const Value& secret) { return secret["data"].Has("token"); }});

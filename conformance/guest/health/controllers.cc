@@ -157,7 +157,7 @@ std::vector<std::function<void()>> ControllerChecks(Examination& exam, const Vis
 
 void CheckScheduler(Examination& exam, const Visits& visits) {
   const std::string name = exam.name() + "-p";
-  const Response made = exam.Create(client::kPods, ProbePod(name, name, {"sleep"}));
+  const Response made = exam.Create(client::kPods, ProbePod(exam.settings(), name, name, {"sleep"}));
   if (!made.ok()) return exam.LeaveOut(Weight::kEssential, "the scheduler", made.error());
   const std::string path = exam.site().PathOf(client::kPods, name);
   Value pod;

@@ -33,6 +33,7 @@ class Examination {
   fixtures::Cluster& cluster() { return cluster_; }
   const ProbeSite& site() const { return site_; }
   const HealthCheckOptions& options() const { return options_; }
+  const TestSettings& settings() const { return options_.settings; }
   // The prefix of all objects of this check.
   const std::string& name() const { return name_; }
   Duration patience() const { return options_.patience; }

@@ -31,12 +31,12 @@ constexpr std::pair<std::string_view, std::string_view> kSpecs[] = {
     {"NetworkPolicy", R"({"podSelector": {}})"},
 };
 
-Value SampleOf(const ServedResource& served, const std::string& name) {
+Value SampleOf(const TestSettings& settings, const ServedResource& served, const std::string& name) {
   Value object = ObjectNamed(name);
   const std::string& kind = served.kind;
-  const Value workload = ProbeWorkload(name, Value::EmptyObject());
+  const Value workload = ProbeWorkload(settings, name, Value::EmptyObject());
   const Value job = workload.Without({"spec", "selector"}).With({"spec", "template", "spec", "restartPolicy"}, "Never");
-  if (kind == "Pod") object = UnschedulableProbePod(name);
+  if (kind == "Pod") object = UnschedulableProbePod(settings, name);
   if (served.resource.group == "apps" && kind != "ControllerRevision") object = workload;
   if (served.resource.group == "batch") {
     const Value schedule = Obj({{"schedule", "0 0 1 1 *"}, {"jobTemplate", job.Without("metadata")}});
@@ -97,7 +97,8 @@ void PlanDryRuns(Examination& exam, const std::vector<ServedResource>& served, c
       if (!is_certain || !can_create || !Names(rule["operations"], "CREATE") || exam.site().ns.empty()) continue;
       if (webhook.dry_runs.size() == kMostDryRuns) return;
       const std::string path = client::PathOf({resource, resource.namespaced ? NameOf(*selected) : "", "", ""});
-      webhook.dry_runs.push_back({"POST", path + "?dryRun=All", SampleOf(each, exam.site().mark + "-dry-run")});
+      webhook.dry_runs.push_back(
+          {"POST", path + "?dryRun=All", SampleOf(exam.settings(), each, exam.site().mark + "-dry-run")});
       break;
     }
   }

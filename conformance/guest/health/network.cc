@@ -9,7 +9,6 @@
 #include "conformance/guest/health/path_meter.h"
 #include "conformance/guest/health/pod_ranges.h"
 #include "conformance/guest/health/tls_clients.h"
-#include "conformance/test_image.h"
 #include "reference/api/views/conditions.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -98,7 +97,7 @@ class Network {
   // The path of the search list is the only place where a pod learns the cluster's domain.
   void ReadResolver() {
     const Visit& visit = *std::ranges::find_if(visits_.all, CanSend);
-    const Response ran = RunIn(exam_, visit.client, ImageCommand({"cat", "/etc/resolv.conf"}));
+    const Response ran = RunIn(exam_, visit.client, ImageCommand(exam_, {"cat", "/etc/resolv.conf"}));
     std::string text = ran.ok() ? (*ran)["output"].str() : "";
     std::ranges::replace(text, '\n', ' ');
     for (std::string_view word : Split(text, ' ')) {
@@ -197,7 +196,7 @@ class Network {
     const std::string node = trouble->node;
     std::vector<std::string> lines;
     const Visit& visit = *std::ranges::find(visits_.all, node, &Visit::name);
-    const Response ran = RunIn(exam_, visit.client, ImageCommand({"cat", "/etc/resolv.conf"}));
+    const Response ran = RunIn(exam_, visit.client, ImageCommand(exam_, {"cat", "/etc/resolv.conf"}));
     if (ran.ok()) lines.push_back("/etc/resolv.conf on " + node + ": " + Condense((*ran)["output"].AsString()));
     if (const std::string policy = visit.client["spec"]["dnsPolicy"].str(); policy != "ClusterFirst") {
       lines.push_back("admission has set the dnsPolicy " + policy);

@@ -1,7 +1,5 @@
 #include "conformance/guest/health/node_pods.h"
 
-#include "conformance/guest/pod_rules.h"
-#include "conformance/test_image.h"
 #include "fixtures/backends/cluster/await.h"
 
 namespace kp::conformance::health {
@@ -30,8 +28,8 @@ Value WithMainContainer(const Value& pod, std::string_view field, const Value& v
 }  // namespace
 
 Value ServerPod(const Examination& exam, const Visit& visit, const std::string& name) {
-  const Value pod =
-      OnNode(ProbePod(name, exam.name(), {"http"}), visit).With({"metadata", "labels", kServerLabel}, name);
+  const Value pod = OnNode(ProbePod(exam.settings(), name, exam.name(), {"http"}), visit)
+                        .With({"metadata", "labels", kServerLabel}, name);
   if (!exam.options().is_thorough) return pod;
   // One success is enough: a busy node must not take the pod out of its Service again.
   const Value probe = Obj({{"httpGet", Obj({{"path", "/readyz"}, {"port", 80}})},
@@ -44,12 +42,12 @@ Value ServerPod(const Examination& exam, const Visit& visit, const std::string& 
 Value ExposedPod(Examination& exam, const Visit& visit, const std::string& name) {
   // These ports are below those of node ports and of outgoing connections.
   const auto port = static_cast<int64_t>(21000 + exam.cluster().env().random().Next() % 8000);
-  const Value pod = OnNode(ProbePod(name, exam.name() + "-client", {"http"}), visit);
+  const Value pod = OnNode(ProbePod(exam.settings(), name, exam.name() + "-client", {"http"}), visit);
   return WithMainContainer(pod, "ports", Arr({Obj({{"containerPort", 80}, {"hostPort", port}})}));
 }
 
 Value ClientPod(const Examination& exam, const Visit& visit, const std::string& name) {
-  return OnNode(ProbePod(name, exam.name() + "-client", {"sleep"}), visit);
+  return OnNode(ProbePod(exam.settings(), name, exam.name() + "-client", {"sleep"}), visit);
 }
 
 Value WithVolumes(const Examination& exam, const Value& client) {
@@ -65,10 +63,11 @@ Value WithVolumes(const Examination& exam, const Value& client) {
     mounts = mounts.Append(Obj({{"name", volume["name"]}, {"mountPath", "/volumes/" + volume["name"].str()}}));
   }
   const Value pod = WithMainContainer(client, "volumeMounts", mounts);
-  const Value failing = TestContainer(kFailingContainer, {"sh", "-c", "echo " + exam.name() + "; exit 1"});
-  return FitProbePod(pod.With({"spec", "containers"}, pod["spec"]["containers"].Append(failing))
-                         .With({"spec", "volumes"}, volumes)
-                         .With({"spec", "automountServiceAccountToken"}, true));
+  const Value failing =
+      exam.settings().image.Container(kFailingContainer, {"sh", "-c", "echo " + exam.name() + "; exit 1"});
+  return exam.settings().Fit(pod.With({"spec", "containers"}, pod["spec"]["containers"].Append(failing))
+                                 .With({"spec", "volumes"}, volumes)
+                                 .With({"spec", "automountServiceAccountToken"}, true));
 }
 
 std::vector<std::string> FilesOfVolumes() {
@@ -77,8 +76,8 @@ std::vector<std::string> FilesOfVolumes() {
 
 std::vector<std::string> ScratchVolumes() { return {"/volumes/disk", "/volumes/memory"}; }
 
-std::vector<std::string> ImageCommand(const std::vector<std::string>& args) {
-  const Value container = TestContainer(kMainContainer, args);
+std::vector<std::string> ImageCommand(const Examination& exam, const std::vector<std::string>& args) {
+  const Value container = exam.settings().image.Container(kMainContainer, args);
   std::vector<std::string> command;
   for (const Value& word : container["command"].items()) command.push_back(word.str());
   if (command.empty()) command.emplace_back("testpod");

@@ -30,7 +30,7 @@ std::vector<std::string> FilesOfVolumes();
 std::vector<std::string> ScratchVolumes();
 
 // `args` are those of the test image, which busybox emulates.
-std::vector<std::string> ImageCommand(const std::vector<std::string>& args);
+std::vector<std::string> ImageCommand(const Examination& exam, const std::vector<std::string>& args);
 client::ExecRequest CommandIn(const api::Value& pod, std::vector<std::string> command);
 // The result is that of client::Exec.
 Response RunIn(Examination& exam, const api::Value& pod, std::vector<std::string> command);

@@ -5,7 +5,6 @@
 
 #include "conformance/guest/health/evidence.h"
 #include "conformance/guest/health/node_pods.h"
-#include "conformance/test_image.h"
 #include "fixtures/backends/cluster/await.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -44,7 +43,7 @@ int PlainAttemptsOf(const NetworkPath& path, Purpose purpose) {
   return path.request.kind == "connect" ? 1 : std::min(AttemptsOf(path, purpose), kPlainAttempts);
 }
 
-std::vector<std::string> PlainCommand(const NetworkPath& path, Purpose purpose) {
+std::vector<std::string> PlainCommand(const Examination& exam, const NetworkPath& path, Purpose purpose) {
   const PathRequest& request = path.request;
   const std::string port = std::to_string(request.port);
   // Not every build of busybox has -z.
@@ -54,7 +53,7 @@ std::vector<std::string> PlainCommand(const NetworkPath& path, Purpose purpose) 
       "get", host + ":" + port + "/" + (request.kind == "large" ? "?" + std::string(kMoreThanOnePacket, 'x') : "")};
   if (const int attempts = PlainAttemptsOf(path, purpose); attempts > 1)
     args.insert(args.begin(), {"repeat", std::to_string(attempts)});
-  return ImageCommand(args);
+  return ImageCommand(exam, args);
 }
 
 void Start(Examination& exam, Batch& batch, Purpose purpose) {
@@ -66,7 +65,7 @@ void Start(Examination& exam, Batch& batch, Purpose purpose) {
                      batch.result);
   }
   if (batch.way == Batch::Way::kPlain)
-    return client::Exec(client, CommandIn(first.source, PlainCommand(first, purpose)), batch.result);
+    return client::Exec(client, CommandIn(first.source, PlainCommand(exam, first, purpose)), batch.result);
   std::vector<std::string> command = {"testpod", "measure",
                                       purpose == Purpose::kEstablish ? "--timeout=3" : "--timeout=4"};
   for (const NetworkPath* path : batch.paths) {

@@ -138,7 +138,7 @@ class PodLife {
   }
 
   void FindTools() {
-    const bool is_busybox = IsBusybox(TestImage());
+    const bool is_busybox = IsBusybox(exam_.settings().image.name);
     const std::vector<std::string> command = {is_busybox ? "busybox" : "testpod", is_busybox ? "true" : "measure"};
     Response ran = Value();
     // A simulated container has neither program.
@@ -184,7 +184,8 @@ class PodLife {
   std::string TryVolumes() {
     std::vector<std::string> read = FilesOfVolumes();
     for (const std::string& directory : ScratchVolumes()) {
-      const Response written = RunIn(exam_, visit_.client, ImageCommand({"write", directory + "/text", exam_.name()}));
+      const Response written =
+          RunIn(exam_, visit_.client, ImageCommand(exam_, {"write", directory + "/text", exam_.name()}));
       if (!written.ok()) return written.error().message();
       if ((*written)["exitCode"].AsInt() != 0)
         return "a file in " + directory + " cannot be written " + (*written)["errors"].str();
@@ -192,7 +193,7 @@ class PodLife {
     }
     std::vector<std::string> args = read;
     args.insert(args.begin(), "cat");
-    const Response texts = RunIn(exam_, visit_.client, ImageCommand(args));
+    const Response texts = RunIn(exam_, visit_.client, ImageCommand(exam_, args));
     if (!texts.ok()) return texts.error().message();
     const std::vector<std::string_view> lines = Split((*texts)["output"].AsString(), '\n');
     for (size_t i = 0; i < read.size(); ++i) {
@@ -221,7 +222,7 @@ class PodLife {
       if (changed.ok()) changed = CallDirectly(exam_.cluster(), {"PATCH", PathOf(visit_.client), patch});
       if (!changed.ok()) return true;
       exam_.Sleep(1s);
-      const Response text = RunIn(exam_, visit_.client, ImageCommand({"cat", "/volumes/config/" + key}));
+      const Response text = RunIn(exam_, visit_.client, ImageCommand(exam_, {"cat", "/volumes/config/" + key}));
       return text.ok() && (*text)["output"].AsString().starts_with(key);
     };
     if (!exam_.AwaitSlow(has_ended, 90s))

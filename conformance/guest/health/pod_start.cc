@@ -6,7 +6,6 @@
 #include "conformance/guest/health/evidence.h"
 #include "conformance/guest/health/node_pods.h"
 #include "conformance/guest/image_probe.h"
-#include "conformance/guest/pod_rules.h"
 #include "reference/client/resources.h"
 
 namespace kp::conformance::health {

@@ -5,7 +5,6 @@
 
 #include "conformance/guest/health/cluster_records.h"
 #include "conformance/guest/health/node_pods.h"
-#include "conformance/test_image.h"
 #include "fixtures/servers/tls_from_pod.h"
 #include "reference/base/strings.h"
 
@@ -98,7 +97,7 @@ class TlsClients {
  private:
   // Nothing if the command could not be run.
   std::optional<std::string> Output(const std::vector<std::string>& args) {
-    const Response ran = RunIn(exam_, visit_.client, ImageCommand(args));
+    const Response ran = RunIn(exam_, visit_.client, ImageCommand(exam_, args));
     return ran.ok() ? std::optional(std::string(Trim((*ran)["output"].AsString()))) : std::nullopt;
   }
 

@@ -3,9 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include "conformance/guest/pod_rules.h"
-#include "conformance/test_image.h"
-
 namespace kp::conformance::health {
 namespace {
 
@@ -19,13 +16,13 @@ bool IsOfControlPlane(const Value& node) {
 }
 
 // Whether only the taint of its role keeps the tests' pods away.
-bool IsReservedForControlPlane(const Value& node) {
+bool IsReservedForControlPlane(const TestSettings& settings, const Value& node) {
   Value others = Value::EmptyArray();
   for (const Value& taint : node["spec"]["taints"].items()) {
     const bool is_of_role = std::ranges::count(kControlPlaneRoles, taint["key"].AsString()) > 0;
     if (!is_of_role || taint["effect"] != Value("NoSchedule")) others = others.Append(taint);
   }
-  return !TakesTestPods(node) && TakesTestPods(node.With({"spec", "taints"}, others));
+  return !settings.TakesPods(node) && settings.TakesPods(node.With({"spec", "taints"}, others));
 }
 
 // Every provider has its own label for pools, so all labels count. Those that few nodes share, such as names, do not.
@@ -75,14 +72,15 @@ std::vector<Value> SampleNodes(std::vector<Value> nodes, const std::set<std::str
 }
 
 Visits PlanVisits(Examination& exam, const std::vector<Value>& nodes, const std::set<std::string>& suspects) {
+  const TestSettings& settings = exam.settings();
   Visits visits{.sees_control_plane = std::ranges::any_of(nodes, IsOfControlPlane)};
   // A pod on the control plane alone would not show that the cluster can run workloads.
   // The handler of a RuntimeClass is often installed only on workers.
-  const bool takes_extras = exam.options().is_thorough && !CurrentPodRules().patch["spec"].Has("runtimeClassName") &&
-                            std::ranges::any_of(nodes, TakesTestPods);
+  const bool takes_extras = exam.options().is_thorough && !settings.rules.patch["spec"].Has("runtimeClassName") &&
+                            std::ranges::any_of(nodes, [&](const Value& node) { return settings.TakesPods(node); });
   std::vector<Value> open;
   std::ranges::copy_if(nodes, std::back_inserter(open), [&](const Value& node) {
-    return TakesTestPods(node) || (takes_extras && IsReservedForControlPlane(node));
+    return settings.TakesPods(node) || (takes_extras && IsReservedForControlPlane(settings, node));
   });
   const size_t eligible = open.size();
   // Each run draws other nodes among equal ones.
@@ -90,7 +88,7 @@ Visits PlanVisits(Examination& exam, const std::vector<Value>& nodes, const std:
     std::swap(open[i - 1], open[exam.cluster().env().random().Next() % i]);
   }
   for (const Value& node : SampleNodes(std::move(open), suspects, exam.options().most_nodes)) {
-    visits.all.push_back({node, !TakesTestPods(node)});
+    visits.all.push_back({node, !settings.TakesPods(node)});
   }
   std::ranges::sort(visits.all, {}, &Visit::name);
   if (visits.all.size() < eligible) {

@@ -1,4 +1,4 @@
-#include "bindings/cli/conform/run_inputs.h"
+#include "conformance/engine/run_inputs.h"
 
 #include <utility>
 

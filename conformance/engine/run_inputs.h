@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "bindings/cli/conform/conform_options.h"
 #include "conformance/engine/baseline.h"
+#include "conformance/engine/run_options.h"
 #include "conformance/known_deviations.h"
 
 namespace kp::cli {
