@@ -16,20 +16,16 @@
 namespace kp::conformance {
 namespace {
 
-// What is wrong with the answer to a bad object; empty when nothing is.
-std::string Complaint(const Context::ApiResult& answer, const BadObject& bad) {
-  if (answer.ok()) return "accepted";
-  const api::ApiStatus& status = answer.error();
-  const std::vector<api::FieldCause>& causes = status.causes();
-  const std::vector<std::string_view> fields = Split(bad.field, '|');
-  const bool named = std::any_of(causes.begin(), causes.end(), [&](const api::FieldCause& cause) {
+// What is wrong with the refusal of a bad object; empty when nothing is.
+std::string Complaint(const api::ApiStatus& status, std::string_view fields, std::string_view reason) {
+  const bool named = std::ranges::any_of(status.causes(), [&](const api::FieldCause& cause) {
     const auto is_named = [&](std::string_view field) {
       return cause.field == field || cause.field == FieldAfterInjection(field);
     };
-    return std::ranges::any_of(fields, is_named) && (bad.reason.empty() || cause.reason == bad.reason);
+    return std::ranges::any_of(Split(fields, '|'), is_named) && (reason.empty() || cause.reason == reason);
   });
-  if (status.code() == 422 && named) return {};
-  return "expected 422 with a cause " + std::string(bad.reason) + " of " + std::string(bad.field) + ", got " +
+  if (status.code() == 422 && status.reason() == "Invalid" && named) return {};
+  return "expected 422 with a cause " + std::string(reason) + " of " + std::string(fields) + ", got " +
          api::ToJson(status.ToValue());
 }
 
@@ -71,13 +67,8 @@ void ExpectAllAccepted(Context& t, const std::vector<GoodObject>& objects, Send&
   std::string complaints;
   for (const GoodObject& good : objects) {
     if (!IsSince(t, good.since)) continue;
-    try {
-      const Context::ApiResult answer = send(good.object);
-      if (!answer.ok()) complaints += "\n  " + std::string(good.what) + ": refused: " + answer.error().ToString();
-    } catch (const TestEnd& end) {
-      if (!IsRejectionAfterValidation(t, end)) throw;
-      t.Step("the object is valid, but " + end.message);
-    }
+    const std::string complaint = CheckAccepted(t, [&] { return send(good.object); });
+    if (!complaint.empty()) complaints += "\n  " + std::string(good.what) + ": " + complaint;
   }
   FailWith(t, complaints.empty() ? "" : "must be accepted:" + complaints);
 }
@@ -87,18 +78,8 @@ void ExpectAllRefused(Context& t, const std::vector<BadObject>& objects, Send&& 
   std::string complaints;
   for (const BadObject& bad : objects) {
     if (!IsSince(t, bad.since)) continue;
-    std::string complaint = "accepted";
-    try {
-      const Context::ApiResult answer = send(bad.object);
-      if (answer.ok() && WasReplaced(t, bad.field)) {
-        t.Step("left out, because admission replaces the value: " + std::string(bad.what));
-        continue;
-      }
-      complaint = Complaint(answer, bad);
-    } catch (const TestEnd& end) {
-      if (!IsRejectionAfterValidation(t, end)) throw;
-      t.Step("validation has accepted the object, but " + end.message);
-    }
+    const auto send_bad = [&] { return send(bad.object); };
+    const std::string complaint = CheckRefused(t, send_bad, bad.field, bad.reason);
     if (!complaint.empty()) complaints += "\n  " + std::string(bad.what) + ": " + complaint;
   }
   FailWith(t, complaints.empty() ? "" : "must be refused:" + complaints);
@@ -120,14 +101,38 @@ auto Change(Context& t, const Changed& changed) {
 
 bool IsSince(Context& t, int64_t minor) { return ServedRelease(t.cluster().ServerIdentity()).value_or(minor) >= minor; }
 
-void ExpectAccepted(Context& t, const client::Resource& resource, const std::vector<GoodObject>& objects) {
-  const auto create = DryCreation(t, resource);
-  ExpectAllAccepted(t, objects, [&](const Value& object) -> Context::ApiResult {
-    const Context::ApiResult answer = create(object);
-    if (!IsRemote(t) || t.creations().empty() || !ExceedsDefaultLimit(t.creations().back())) return answer;
+std::string CheckAccepted(Context& t, FunctionRef<Context::ApiResult()> send) {
+  try {
+    const size_t earlier = t.creations().size();
+    const Context::ApiResult answer = send();
+    if (answer.ok()) return "";
+    if (!IsRemote(t) || t.creations().size() == earlier || !ExceedsDefaultLimit(t.creations().back()))
+      return "refused: " + answer.error().ToString();
     t.Step("left out, because the default limit of a LimitRange is too low: " + answer.error().message());
-    return object;
-  });
+  } catch (const TestEnd& end) {
+    if (!IsRejectionAfterValidation(t, end)) throw;
+    t.Step("the object is valid, but " + end.message);
+  }
+  return "";
+}
+
+std::string CheckRefused(Context& t, FunctionRef<Context::ApiResult()> send, std::string_view field,
+                         std::string_view reason) {
+  try {
+    const Context::ApiResult answer = send();
+    if (!answer.ok()) return Complaint(answer.error(), field, reason);
+    if (!WasReplaced(t, field)) return "accepted";
+    t.Step("left out, because admission replaces the value of " + std::string(field));
+    return "";
+  } catch (const TestEnd& end) {
+    if (!IsRejectionAfterValidation(t, end)) throw;
+    t.Step("validation has accepted the object, but " + end.message);
+    return "accepted";
+  }
+}
+
+void ExpectAccepted(Context& t, const client::Resource& resource, const std::vector<GoodObject>& objects) {
+  ExpectAllAccepted(t, objects, DryCreation(t, resource));
 }
 
 void ExpectRefused(Context& t, const client::Resource& resource, const std::vector<BadObject>& objects) {

@@ -22,6 +22,15 @@ namespace kp::conformance {
 // False where the cluster says that it is of a release before 1.<minor>.
 bool IsSince(Context& t, int64_t minor);
 
+// Calls `send`, which writes a valid object, and returns what is wrong with the response, or "". A user's cluster may
+// reject the object by a policy that applies after validation.
+std::string CheckAccepted(Context& t, FunctionRef<Context::ApiResult()> send);
+// Calls `send`, which writes an invalid object, and returns what is wrong with the response, or "". The response must
+// be a 422 with a cause that has exactly this field ("a|b" where releases differ) and this reason ("" is any), unless
+// the admission of a user's cluster has replaced the invalid value.
+std::string CheckRefused(Context& t, FunctionRef<Context::ApiResult()> send, std::string_view field,
+                         std::string_view reason);
+
 struct GoodObject {
   std::string_view what;
   Value object;
