@@ -147,17 +147,6 @@ std::string WarningsOf(Context& t, const client::Resource& resource, const Value
   return text;
 }
 
-void ExpectWarnings(Context& t, const client::Resource& resource, const std::vector<OddObject>& objects) {
-  std::string missing;
-  for (const OddObject& odd : objects) {
-    if (!IsSince(t, odd.since)) continue;
-    const std::string said = WarningsOf(t, resource, odd.object);
-    if (t.Says(said, odd.warning)) continue;
-    missing += "\n  " + std::string(odd.warning) + ", only: " + said;
-  }
-  FailWith(t, missing.empty() ? "" : "must be warned of:" + missing);
-}
-
 void ExpectAccepted(Context& t, const Changed& changed, const std::vector<GoodObject>& patches) {
   ExpectAllAccepted(t, patches, Change(t, changed));
 }

@@ -1,6 +1,7 @@
 // Rules about what an object may hold, as tables. Objects are sent as dry runs: no pod starts, nothing stays.
+// Prefer a case with `accepts` and `rejects` (conformance/cases/README.md) if the table needs no logic.
 //
-//   BEHAVIOUR("validation/pods/tolerations") {
+//   BEHAVIOUR("validation/pods/example") {
 //     const auto pod = [](Value toleration) { return Pod("a").With({"spec", "tolerations"}, Arr({toleration})); };
 //     ExpectAccepted(t, kPods, {{"a key with Exists", pod(Obj({{"key", "a"}, {"operator", "Exists"}}))}});
 //     ExpectRefused(t, kPods, {
@@ -53,14 +54,6 @@ void ExpectRefused(Context& t, const client::Resource& resource, const std::vect
 
 // What the answer to the creation of an object warns of, line by line. It is a dry run, too.
 std::string WarningsOf(Context& t, const client::Resource& resource, const Value& object);
-// Objects of which nothing is wrong, and with which something is hardly meant so. All whose answer has no such warning
-// are named.
-struct OddObject {
-  Value object;
-  std::string_view warning;  // a part of it
-  int64_t since = 0;
-};
-void ExpectWarnings(Context& t, const client::Resource& resource, const std::vector<OddObject>& objects);
 
 // As above, of changes to an object that is there. `object` is a merge patch, or a JSON patch where it is a list.
 struct Changed {
