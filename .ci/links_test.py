@@ -64,8 +64,7 @@ class LinksTest(unittest.TestCase):
         self.assertEqual([page for page in pages() if index.parent in page.parents and page not in listed], [])
 
     def test_links_to_github_are_pinned(self) -> None:
-        files = [*pages(), *ROOT.glob("conformance/catalogue/*.yaml"), *ROOT.glob("conformance/expected/*.yaml"),
-                 *ROOT.glob("conformance/cases/*/*.yaml")]
+        files = [*pages(), *ROOT.glob("conformance/catalogue/*.yaml"), *ROOT.glob("conformance/expected/*.yaml")]
         unpinned = [f"{file.relative_to(ROOT)}: {link}" for file in files
                     for link in unpinned_links(file.read_text(encoding="utf-8"))]
         self.assertFalse(unpinned, "\n" + "\n".join(unpinned))

@@ -3,7 +3,7 @@ kp_folder(conformance SPEED LIGHT LIBS GTest::gtest)
 kp_embed(conformance kp::conformance EmbeddedCatalogue AS_JSON conformance/catalogue/*.yaml)
 kp_embed(conformance kp::conformance EmbeddedDeviations conformance/expected/*.yaml)
 kp_embed(conformance kp::conformance EmbeddedShellScript fixtures/testpod/testpod.sh)
-kp_embed(conformance kp::conformance EmbeddedCases AS_JSON conformance/cases/*.yaml conformance/cases/*/*.yaml)
+kp_embed(conformance kp::conformance EmbeddedCases AS_JSON conformance/cases/*.yaml)
 set(statements conformance/ledger/statements)
 kp_embed(conformance kp::conformance EmbeddedStatements ${statements}/*/*.txt ${statements}/*/*/*.txt
          ${statements}/*/*/*/*.txt)

@@ -57,10 +57,6 @@ constexpr ValueType kAnswer = {"a CEL expression in a string, or a mapping",
 constexpr ValueType kPropagation = {
     "Background, Foreground or Orphan",
     [](const Value& v) { return v == Value("Background") || v == Value("Foreground") || v == Value("Orphan"); }};
-constexpr ValueType kTrue = {"true", [](const Value& v) { return v == Value(true); }};
-constexpr ValueType kWords = {"a mapping of paths to strings", [](const Value& v) {
-                                return v.is_object() && std::ranges::all_of(v.members(), IsText, &api::Member::value);
-                              }};
 constexpr ValueType kHeaders = {"a mapping of names to strings or lists of strings", [](const Value& v) {
                                   return v.is_object() && std::ranges::all_of(v.members(), [](const api::Member& each) {
                                            return each.value.is_string() || IsListOf(each.value, IsString);
@@ -79,9 +75,6 @@ constexpr KeyRule kCaseRules[] = {{"id", kText},         {"then", kText},       
                                   {"until", kText},      {"needs", kStrings},   {"leaveAlone", kStrings},
                                   {"steps", kSteps},     {"bundled", kText},    {"contradicts", kText},
                                   {"correction", kText}, {"endsPods", kBoolean}};
-// Only a case with a `level` has these keys of the catalogue.
-constexpr KeyRule kEntryRules[] = {{"level", kText}, {"source", kStrings}, {"basis", kText},      {"maps_to", kStrings},
-                                   {"given", kText}, {"when", kText},      {"runs_on", kStrings}, {"profile", kText}};
 constexpr KeyRule kIdentityRules[] = {{"user", kText},         {"groups", kStrings},
                                       {"token", kText},        {"anonymous", kBoolean},
                                       {"impersonates", kText}, {"impersonatedGroups", kStrings}};
@@ -89,8 +82,7 @@ constexpr KeyRule kForwardRules[] = {{"pod", kText}, {"in", kText}, {"port", kIn
 constexpr KeyRule kPeerRules[] = {{"apis", kStrings}, {"clientCA", kText}, {"url", kBoolean}, {"pod", kText},
                                   {"socket", kText},  {"while", kText},    {"call", kText},   {"request", kMapping}};
 constexpr KeyRule kExpectationRules[] = {{"status", kStatus},     {"invalid", kText}, {"has", kMapping},
-                                         {"expect", kConditions}, {"wait", kWait},    {"stays", kDuration},
-                                         {"valid", kTrue},        {"cause", kText},   {"says", kWords}};
+                                         {"expect", kConditions}, {"wait", kWait},    {"stays", kDuration}};
 constexpr KeyRule kOtherStepRules[] = {{"create", kText},
                                        {"update", kText},
                                        {"patch", kText},
@@ -131,10 +123,6 @@ constexpr KeyRule kOtherStepRules[] = {{"create", kText},
                                        {"each", kList},
                                        {"if", kText},
                                        {"steps", kSteps, {}, true},
-                                       {"accepts", kSteps, {}, true},
-                                       {"rejects", kSteps, {}, true},
-                                       {"at", kString, {}, true},
-                                       {"once", kTrue, {}, true},
                                        {"note", kText},
                                        {"otherwise", kText},
                                        {"setting", kText},
@@ -172,7 +160,6 @@ std::vector<std::string> CaseTypeErrors(const Value& test) {
   for (const auto& [name, value] : test.members()) {
     const std::string key(name.text());
     const KeyRule* rule = FindRule(kCaseRules, key);
-    if (rule == nullptr && test.Has("level")) rule = FindRule(kEntryRules, key);
     if (rule == nullptr || !rule->type.accepts(value))
       errors.push_back(rule == nullptr ? UnknownKey(key) : WrongType(key, *rule, value));
   }

@@ -26,74 +26,36 @@ using Keys = std::initializer_list<std::string_view>;
 
 const Keys kVerbs = {"create", "update", "patch",   "get",     "list",   "delete", "watch",   "exec",
                      "logs",   "sleep",  "request", "webhook", "server", "plugin", "registry"};
-const Keys kExpectations = {"valid", "invalid", "status", "has", "says", "expect"};
+const Keys kExpectations = {"invalid", "status", "has", "expect"};
 // These apply to a group as a whole.
-const Keys kKeysOfGroup = {"steps", "accepts", "rejects", "each", "if", "let", "once"};
+const Keys kKeysOfGroup = {"steps", "each", "if", "let"};
 
 bool IsAmong(std::string_view key, Keys keys) { return std::ranges::count(keys, key) > 0; }
 
-// Returns the path of a field that is named relative to `at`, where "." is `at` itself.
-std::string FieldsAt(const std::string& at, std::string_view alternatives) {
-  std::vector<std::string> fields;
-  for (const std::string_view field : Split(alternatives, '|'))
-    fields.push_back(field == "." ? at : at + (field.starts_with('[') ? "" : ".") + std::string(field));
-  return Join(fields, "|");
-}
-
-// Returns the step that a row of the group's `accepts` or `rejects` stands for.
-Value StepOfRow(const Value& group, Value row) {
-  row = row.With("dry", true);
-  std::string at = (row.Has("at") ? row : group)["at"].str();
-  if (at.empty()) return row;
-  if (row["invalid"].is_string()) row = row.With("invalid", FieldsAt(at, row["invalid"].AsString()));
-  // The keys of `with` write a[0] as a.0.
-  std::ranges::replace(at, '[', '.');
-  std::erase(at, ']');
-  return row.Has("with") ? row.With("with", Value::EmptyObject().With(at, row["with"])) : row;
-}
-
-// Returns the steps of a group before they inherit its keys.
-std::vector<Value> OwnStepsOf(const Value& group) {
-  std::vector<Value> steps(group["steps"].items().begin(), group["steps"].items().end());
-  for (const Value& row : group["accepts"].items()) {
-    if (row.is_object()) steps.push_back(StepOfRow(group, row.With("valid", true)));
-  }
-  for (const Value& row : group["rejects"].items()) {
-    if (row.is_object()) steps.push_back(StepOfRow(group, row.Has("cause") ? row : row.With("cause", "Invalid")));
-  }
-  return steps;
-}
-
 void CheckStep(const Value& step, const std::string& where, std::vector<std::string>& problems) {
   int verbs = 0;
-  int expectations = 0;
+  bool has_expectation = false;
   for (const auto& member : step.members()) {
     const std::string_view key = member.key.text();
     verbs += IsAmong(key, kVerbs) ? 1 : 0;
     // An empty `has` or `expect` only cancels that of the group.
-    const bool is_expectation = IsAmong(key, kExpectations);
-    expectations += is_expectation && (key == "status" || key == "valid" || !member.value.empty()) ? 1 : 0;
+    has_expectation |= IsAmong(key, kExpectations) && (key == "status" || !member.value.empty());
   }
   for (const std::string& error : StepTypeErrors(step)) problems.push_back(where + ": " + error);
   if (step.empty() || verbs > 1) problems.push_back(where + ": a step must be a mapping with at most one verb");
-  if (step.Has("background") && !IsGroup(step) && !step.Has("save"))
+  if (step.Has("background") && !step.Has("steps") && !step.Has("save"))
     problems.push_back(where + ": `background` needs `save`");
   if (step.Has("delete") && step["dry"].AsBool()) problems.push_back(where + ": `delete` has no dry run");
-  if (step.Has("cites") && !IsGroup(step) && expectations == 0)
+  if (step.Has("cites") && !step.Has("steps") && !has_expectation)
     problems.push_back(where + ": it cites a statement, but has no expectation");
-  if (step.Has("cause") && !IsGroup(step) && !step.Has("invalid"))
-    problems.push_back(where + ": `cause` and the rows of `rejects` need `invalid`");
-  if ((step.Has("valid") || step.Has("cause")) && (expectations > 1 || step.Has("save") || step.Has("request")))
-    problems.push_back(where + ": `valid` and `cause` allow no `request`, `save` or further expectation");
   int number = 0;
   for (const Value& inner : StepsWithin(step)) CheckStep(inner, where + "." + std::to_string(++number), problems);
 }
 
 void CheckCase(const Value& test, const std::string& where, std::vector<std::string>& problems) {
   for (const std::string& error : CaseTypeErrors(test)) problems.push_back(where + ": " + error);
-  const std::string_view id = test["id"].AsString();
-  if (IsCase(id) == test.Has("level") || std::ranges::count(id, '/') != 2)
-    problems.push_back(where + ": the id must be documented/TOPIC/FACT, or AREA/TOPIC/FACT if the case has a `level`");
+  if (!IsCase(test["id"].AsString()) || std::ranges::count(test["id"].AsString(), '/') != 2)
+    problems.push_back(where + ": the id must be documented/TOPIC/FACT");
   if (test["then"].empty() || test["steps"].empty()) problems.push_back(where + ": it needs `then` and `steps`");
   if (test.Has("contradicts") != test.Has("correction"))
     problems.push_back(where + ": `contradicts` and `correction` belong together");
@@ -109,7 +71,7 @@ void CheckCase(const Value& test, const std::string& where, std::vector<std::str
 Result<Cases> ReadCases(const std::string& directory) {
   std::error_code error;
   std::map<std::string, std::string> texts;
-  for (const auto& file : std::filesystem::recursive_directory_iterator(directory, error)) {
+  for (const auto& file : std::filesystem::directory_iterator(directory, error)) {
     if (file.path().extension() != ".yaml") continue;
     std::ifstream stream(file.path());
     Result<std::string> text =
@@ -118,15 +80,7 @@ Result<Cases> ReadCases(const std::string& directory) {
     texts[file.path()] = std::move(*text);
   }
   if (error) return Status(Code::kInvalidArgument, directory + ": " + error.message());
-  Result<Cases> cases = ParseCases({texts.begin(), texts.end()});
-  if (!cases.ok()) return cases;
-  const Cases embedded = *ParseCases(EmbeddedCases());
-  for (const auto& [id, test] : embedded.by_id) {
-    if (!IsCase(id)) cases->by_id.emplace(id, test);
-  }
-  if (cases->samples.is_null()) cases->samples = embedded.samples;
-  cases->is_from_directory = true;
-  return cases;
+  return ParseCases({texts.begin(), texts.end()});
 }
 
 }  // namespace
@@ -157,15 +111,12 @@ const Cases& BuiltinCases() {
   static const Cases kCases = [] {
     const char* directory = std::getenv("KUBEPROOF_CASES");
     Result<Cases> cases = directory == nullptr ? ParseCases(EmbeddedCases()) : ReadCases(directory);
-    if (!cases.ok()) RejectCases(cases.status());
-    return std::move(cases).value();
+    if (cases.ok()) cases->is_from_directory = directory != nullptr;
+    if (cases.ok()) return std::move(cases).value();
+    std::fprintf(stderr, "kubeproof: %s\n", cases.status().message().c_str());
+    std::_Exit(2);
   }();
   return kCases;
-}
-
-void RejectCases(const Status& error) {
-  std::fprintf(stderr, "kubeproof: %s\n", error.message().c_str());
-  std::_Exit(2);
 }
 
 Entry EntryOf(const Value& test) {
@@ -187,21 +138,6 @@ Entry EntryOf(const Value& test) {
   return entry;
 }
 
-std::map<std::string, std::string> CatalogueFilesOf(const Cases& cases) {
-  std::map<std::string, std::vector<Value>> entries;
-  for (const auto& [id, test] : cases.by_id) {
-    if (IsCase(id)) continue;
-    const Value entry = test.Without("steps").Without("leaveAlone").Without("endsPods").Without("bundled");
-    entries["cases/" + id.substr(0, id.find('/')) + ".yaml"].push_back(
-        entry.Has("runs_on") ? entry : entry.With("runs_on", api::Arr({"sim", "process", "remote"})));
-  }
-  std::map<std::string, std::string> files;
-  for (auto& [name, list] : entries) files[name] = api::ToJson(Value::Array(std::move(list)));
-  return files;
-}
-
-bool IsGroup(const Value& step) { return step.Has("steps") || step.Has("accepts") || step.Has("rejects"); }
-
 std::vector<Value> StepsWithin(const Value& group) {
   const auto changes_of = [](const Value& step) {
     const Value& with = step["with"];
@@ -209,7 +145,7 @@ std::vector<Value> StepsWithin(const Value& group) {
     return with.is_null() ? std::vector<Value>() : std::vector{with};
   };
   std::vector<Value> steps;
-  for (Value step : OwnStepsOf(group)) {
+  for (Value step : group["steps"].items()) {
     std::vector<Value> changes = changes_of(group);
     for (const Value& change : changes_of(step)) changes.push_back(change);
     const bool has_verb = !VerbOf(step).empty();
@@ -223,7 +159,7 @@ std::vector<Value> StepsWithin(const Value& group) {
   return steps;
 }
 
-bool Cites(const Value& step) { return step.Has("cites") || std::ranges::any_of(OwnStepsOf(step), Cites); }
+bool Cites(const Value& step) { return step.Has("cites") || std::ranges::any_of(step["steps"].items(), Cites); }
 
 bool StartsServer(const Value& step) {
   return step.Has("webhook") || step.Has("server") || std::ranges::any_of(step["steps"].items(), StartsServer);

@@ -12,7 +12,6 @@
 namespace kp::conformance {
 
 inline constexpr std::string_view kCaseArea = "documented";
-// Returns true for the IDs of that area. A case in any other area is selected and judged like a test in C++.
 inline bool IsCase(std::string_view id) { return id.starts_with("documented/"); }
 
 struct Cases {
@@ -23,21 +22,14 @@ struct Cases {
 
 // The error lists every unknown key and every step that checks nothing although it cites a statement.
 Result<Cases> ParseCases(const std::vector<CatalogueFile>& files);
-// Those in the binary. If $KUBEPROOF_CASES names a directory, its files replace the area `documented` and any other
-// case that has the same ID, so that an author needs no build.
+// Those in the binary. If $KUBEPROOF_CASES names a directory, its files replace them, so that an author needs no build.
 const Cases& BuiltinCases();
-// Prints what is wrong with those cases, and exits with the code for bad input.
-[[noreturn]] void RejectCases(const Status& error);
 
-// The catalogue entry of a case in the area `documented`. Its only source is kCaseSource.
+// The entry of a case in the catalogue. Its only source is kCaseSource.
 Entry EntryOf(const api::Value& test);
 inline constexpr std::string_view kCaseSource = "https://kubernetes.io/docs/";
-// Returns the entries that the cases of all other areas declare, as the names and texts of catalogue files.
-std::map<std::string, std::string> CatalogueFilesOf(const Cases& cases);
 
-// Returns true if the step has `steps`, `accepts` or `rejects`.
-bool IsGroup(const api::Value& step);
-// The steps that a group stands for, with the keys that they inherit. `with` becomes a list of changes.
+// The steps that a step with `steps` stands for, with the keys that they inherit. `with` becomes a list of changes.
 std::vector<api::Value> StepsWithin(const api::Value& group);
 // Whether a case or a step, or any step within it, cites a statement.
 bool Cites(const api::Value& step);

@@ -40,11 +40,6 @@ TEST(ParseCases, RefusesAValueOfTheWrongType) {
            {"as: {name: a}", "unknown key 'as.name'"},
            {"steps: {status: 403}", "`steps` must be a list of steps"},
            {"steps: [{status: [403]}]", "step 1.1: `status` must be"},
-           {"valid: false", "`valid` must be true"},
-           {"says: deprecated", "`says` must be a mapping"},
-           {"rejects: [{with: {a: b}}]", "need `invalid`"},
-           {"accepts: [{has: {a: b}}]", "no `request`, `save` or further expectation"},
-           {"accepts: [a]", "`accepts` must be a list of steps"},
            {"expect: [], cites: abc", "has no expectation"}}) {
     EXPECT_THAT(ErrorsOfCase("steps: [{create: ConfigMap/a, " + keys + "}]"), HasSubstr(error)) << keys;
   }
@@ -59,44 +54,6 @@ TEST(ParseCases, RefusesAConditionThatYamlReadsAsAMapping) {
 TEST(ParseCases, AcceptsTheRightTypesAndExpressionsInTheirPlace) {
   EXPECT_EQ(ErrorsOfCase("steps: [{get: Pod/a, status: 403, expect: ['true'], wait: true, stays: 3s}]"), "");
   EXPECT_EQ(ErrorsOfCase("steps: [{get: Pod/a, each: [403], status: '${item}'}]"), "");
-}
-
-TEST(StepsWithin, MakesADryRunOfEachRowOfATable) {
-  const api::Value table = *api::ParseYaml(R"(
-    create: Pod/a
-    at: spec.tolerations[0]
-    accepts: [{with: {operator: Exists}}]
-    rejects: [{with: {key: a b}, invalid: "key|.|[1]"}])");
-  const std::vector<api::Value> steps = StepsWithin(table);
-  ASSERT_EQ(steps.size(), 2);
-  EXPECT_EQ(steps[0].Without("at"), *api::ParseYaml(R"(
-    {create: Pod/a, dry: true, valid: true, with: [{spec.tolerations.0: {operator: Exists}}]})"));
-  EXPECT_EQ(steps[1].Without("at"), *api::ParseYaml(R"(
-    {create: Pod/a, dry: true, cause: Invalid, with: [{spec.tolerations.0: {key: a b}}],
-     invalid: "spec.tolerations[0].key|spec.tolerations[0]|spec.tolerations[0][1]"})"));
-}
-
-TEST(ParseCases, AllowsTheKeysOfTheCatalogueOnlyOutsideTheAreaDocumented) {
-  EXPECT_THAT(ErrorsOfCase("level: must\n  steps: [{get: Pod/a}]"), HasSubstr("the id must be"));
-  EXPECT_THAT(ErrorsOfCase("given: a pod\n  steps: [{get: Pod/a}]"), HasSubstr("unknown key 'given'"));
-  EXPECT_THAT(ParseCases({{"a.yaml", "[{id: api/a/b, then: x, steps: [{get: Pod/a}]}]"}}).status().message(),
-              HasSubstr("if the case has a `level`"));
-}
-
-TEST(CatalogueFilesOf, HasTheEntryThatACaseDeclares) {
-  const Result<Cases> cases = ParseCases({{"a.yaml", R"(
-    - {id: documented/a/b, then: x, steps: [{get: Pod/a}]}
-    - {id: api/a/b, level: may, source: ["https://kubernetes.io/docs/"], given: x, when: x, then: x, needs: [nodes],
-       leaveAlone: [security], steps: [{get: Pod/a}]})"}});
-  ASSERT_TRUE(cases.ok()) << cases.status().message();
-  const std::map<std::string, std::string> files = CatalogueFilesOf(*cases);
-  const Result<Catalogue> catalogue = ParseCatalogue({files.begin(), files.end()});
-  ASSERT_TRUE(catalogue.ok()) << catalogue.status().message();
-  ASSERT_EQ(catalogue->entries.size(), 1);
-  const Entry& entry = catalogue->entries.at("api/a/b");
-  EXPECT_EQ(entry.level, Level::kMay);
-  EXPECT_THAT(entry.needs, ElementsAre(Need{"nodes"}));
-  EXPECT_THAT(entry.runs_on, ElementsAre("sim", "process", "remote"));
 }
 
 // Without the tolerations of --pod-patch, a pod cannot run in a tainted node pool.

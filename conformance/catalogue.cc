@@ -273,17 +273,11 @@ Result<Catalogue> ParseCatalogue(const std::vector<CatalogueFile>& files) {
 
 const Catalogue& BuiltinCatalogue() {
   static const Catalogue catalogue = [] {
-    const std::map<std::string, std::string> of_cases = CatalogueFilesOf(BuiltinCases());
-    std::vector<CatalogueFile> files = EmbeddedCatalogue();
-    files.insert(files.end(), of_cases.begin(), of_cases.end());
-    Result<Catalogue> parsed = ParseCatalogue(files);
-    if (!parsed.ok() && BuiltinCases().is_from_directory) RejectCases(parsed.error());
+    Result<Catalogue> parsed = ParseCatalogue(EmbeddedCatalogue());
     CHECK(parsed.ok()) << parsed.error().message();
     const std::string source(kCaseSource);
     parsed->sources.emplace(source, Source{.id = source, .page = source});
-    for (const auto& [id, test] : BuiltinCases().by_id) {
-      if (IsCase(id)) parsed->entries.emplace(id, EntryOf(test));
-    }
+    for (const auto& [id, test] : BuiltinCases().by_id) parsed->entries.emplace(id, EntryOf(test));
     return std::move(parsed).value();
   }();
   return catalogue;

@@ -190,6 +190,21 @@
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
+- id: api/patch/cannot-change-the-type-of-an-object
+  level: should
+  source: ["https://github.com/kubernetes/apiserver/blob/v0.37.0/pkg/endpoints/handlers/patch.go"]
+  given: a ConfigMap
+  when: a patch changes its apiVersion or its kind
+  then: a JSON patch and a JSON merge patch are rejected with 422 Invalid, and a strategic merge patch has no effect on the type
+  runs_on: [sim, process, remote]
+
+- id: api/custom/status-lists-reject-duplicates
+  level: must
+  source: ["UP:CRD-08"]
+  given: a CRD whose status has lists of the types set, map and atomic
+  when: duplicates are written through the status subresource
+  then: the request is rejected with 422 for the set and the map, and accepted for the atomic list
+  runs_on: [sim, process, remote]
 - id: api/custom/rules-have-the-documented-functions
   level: must
   source: ["https://kubernetes.io/docs/reference/using-api/cel/"]

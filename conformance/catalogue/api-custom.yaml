@@ -105,6 +105,48 @@
   then: that version is no longer served and is removed from the OpenAPI v2 definitions; the other version is still served
   runs_on: [sim, process, remote]
 
+- id: api/custom/schemas-must-be-structural
+  level: must
+  source: ["UP:CRD-VALIDATION", "UP:CRD-01", "UP:CRD-08", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
+  given: schemas with a field without a type, an array without items, a type inside anyOf, or a map list without keys
+  when: a CRD is created with each schema
+  then: each CRD is rejected with a cause that gives the path in the schema
+  runs_on: [sim, process, remote]
+
+- id: api/custom/defaults-must-be-valid
+  level: must
+  source: ["UP:CRD-VALIDATION", "UP:CRD-07"]
+  given: schemas with a default that violates a constraint or contains a field that would be pruned
+  when: a CRD is created with each schema
+  then: each CRD is rejected
+  runs_on: [sim, process, remote]
+
+- id: api/custom/rules-must-fit-the-schema
+  level: must
+  source: ["UP:CRD-VALIDATION", "UP:CRD-09", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
+  since: "1.25"
+  given: CEL validation rules that refer to an undefined field, compare an integer with a string, or do not evaluate to a bool
+  when: a CRD is created with each rule
+  then: each CRD is rejected
+  runs_on: [sim, process, remote]
+
+- id: api/custom/costly-rules-are-refused
+  level: must
+  source: ["UP:CRD-VALIDATION", "UP:CRD-09", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
+  since: "1.25"
+  given: a CEL validation rule that searches every string in a list
+  when: a CRD is created with the rule, first without and then with maxItems and maxLength
+  then: only the first CRD is rejected, because the estimated cost of the rule exceeds the budget
+  runs_on: [sim, process, remote]
+
+- id: api/custom/groups-of-kubernetes-need-approval
+  level: must
+  source: ["UP:CRD-20"]
+  given: a CRD whose group ends in .k8s.io
+  when: the CRD is created first without and then with the annotation api-approved.kubernetes.io
+  then: only the request without the annotation is rejected
+  runs_on: [sim, process, remote]
+
 - id: api/custom/names-cannot-be-shared
   level: must
   source: ["UP:CRD-02"]
@@ -113,12 +155,28 @@
   then: the new CRD reports ShortNamesConflict, and is not established or served until the other CRD is deleted
   runs_on: [sim, process, remote]
 
+- id: api/custom/stored-versions-cannot-be-dropped
+  level: must
+  source: ["UP:CRD-04", "UP:CRD-21"]
+  given: a CRD whose storage version has changed
+  when: the previous storage version is removed from spec.versions
+  then: the update is rejected with 422 until that version is removed from status.storedVersions
+  runs_on: [sim, process, remote]
+
 - id: api/custom/ending-kinds-take-no-objects
   level: must
   source: ["UP:CRD-CLEANUP", "UP:CRD-17"]
   given: a CRD with a custom resource that has a finalizer
   when: the CRD is deleted
   then: the CRD is Terminating, new custom resources are rejected, and the CRD is removed once the finalizer is removed
+  runs_on: [sim, process, remote]
+
+- id: api/custom/deprecated-versions-warn
+  level: must
+  source: ["UP:CRD-16"]
+  given: a CRD with a deprecated version and a newer version
+  when: custom resources are listed in the deprecated version
+  then: the response has a Warning header that recommends the newer version
   runs_on: [sim, process, remote]
 
 - id: api/custom/documents-have-the-schema
@@ -137,6 +195,55 @@
   then: the API server closes the watch, so that the client reconnects with the new schema
   runs_on: [sim, process, remote]
 
+- id: api/custom/nulls-count-as-missing
+  level: must
+  source: ["UP:CRD-SCHEMA", "UP:CRD-07"]
+  given: a CRD with a plain field, a field with a default, and a nullable field
+  when: a custom resource is created with null in all three fields
+  then: the plain field is dropped, the second field is defaulted, and the nullable field stays null
+  runs_on: [sim, process, remote]
+
+- id: api/custom/reads-follow-the-schema-of-today
+  level: must
+  source: ["UP:CRD-SCHEMA", "UP:CRD-06", "UP:CRD-07"]
+  given: a stored custom resource
+  when: one field is removed from the CRD's schema, and a field with a default is added
+  then: reads return the object without the removed field and with the new default
+  runs_on: [sim, process, remote]
+
+- id: api/custom/unchanged-values-pass-new-limits
+  level: must
+  source: ["UP:CRD-10", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
+  since: "1.30"
+  given: a stored custom resource that violates a maximum and a CEL rule that were added to the CRD later
+  when: the custom resource is patched
+  then: the patch is rejected only if it changes the invalid fields (validation ratcheting)
+  runs_on: [sim, process, remote]
+
+- id: api/custom/rules-can-ask-for-a-missing-old-value
+  level: must
+  source: ["UP:CRD-RULES", "UP:CRD-09", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
+  since: "1.30"
+  given: a CEL transition rule with optionalOldSelf
+  when: a custom resource is created
+  then: the rule is evaluated, and oldSelf has no value
+  runs_on: [sim, process, remote]
+
+- id: api/custom/updates-need-a-resource-version
+  level: must
+  source: ["UP:CRD-22"]
+  given: a custom resource
+  when: it is updated without metadata.resourceVersion
+  then: the update is rejected with 422
+  runs_on: [sim, process, remote]
+
+- id: api/custom/unknown-fields-have-their-own-managers
+  level: must
+  source: ["UP:CRD-APPLY", "UP:CRD-08"]
+  given: a CRD whose spec has x-kubernetes-preserve-unknown-fields
+  when: two field managers apply different fields, and then different values for the same list
+  then: the different fields are merged, and the list causes a 409 Conflict
+  runs_on: [sim, process, remote]
 - id: api/custom/each-version-and-kind-is-published
   level: must
   source: ["UP:CRD-03", "UP:CRD-24"]
@@ -193,12 +300,34 @@
   then: each watch delivers the ADDED and DELETED events of its own object only
   runs_on: [sim, process, remote]
 
+- id: api/custom/scale-omits-an-empty-selector
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/api/autoscaling/v1/types.go"]
+  given: a custom resource that has no value at the labelSelectorPath of its CRD
+  when: its scale subresource is read
+  then: the status has no selector
+  runs_on: [sim, process, remote]
+
 - id: api/custom/versions-may-share-selectable-fields
   level: should
   source: ["https://github.com/kubernetes/kubernetes/issues/140689"]
   since: "1.31"
   given: a CRD whose two versions have different schemas and the same selectableFields
   when: it is created
+  then: it is accepted
+  runs_on: [sim, process, remote]
+- id: api/custom/duplicate-fields-are-found-where-unknown-ones-are-kept
+  level: must
+  source: ["https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation"]
+  given: a custom resource with a duplicate key in a field that preserves unknown fields
+  when: it is sent as JSON, as YAML, as a merge patch and by server-side apply
+  then: Strict rejects the request, Warn accepts it with a warning, and Ignore accepts it silently; the last value is kept
+  runs_on: [sim, process, remote]
+- id: api/custom/definitions-take-any-condition
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/test/e2e/apimachinery/custom_resource_definition.go"]
+  given: a CRD
+  when: a condition with only a message is added to its status
   then: it is accepted
   runs_on: [sim, process, remote]
 - id: api/custom/published-schemas-describe-type-and-metadata

@@ -1,5 +1,15 @@
 # The API requests that kubectl commands rely on. conformance/kubectl runs kubectl itself.
 
+- id: api/kubectl/label-marks-and-unmarks
+  level: must
+  source: ["OFFICIAL:KUBECTL"]
+  maps_to:
+    - "[sig-cli] Kubectl client Kubectl label should update the label on a resource"
+  given: a pod
+  when: one merge patch adds a label, and another removes it
+  then: a label selector matches the pod only while it has the label
+  runs_on: [sim, process, remote]
+
 - id: api/kubectl/run-and-replace-a-pod
   level: must
   source: ["OFFICIAL:KUBECTL", RM-1.1-04]

@@ -58,6 +58,15 @@
   then: with Fail the request is rejected; with Ignore the remaining validations decide
   runs_on: [sim, process, remote]
 
+- id: api/policy/has-only-valid-expressions
+  level: must
+  source: ["UP:POLICY-VALIDATION"]
+  since: "1.30"
+  given: a ValidatingAdmissionPolicy with an expression that does not compile or has the wrong type
+  when: the policy is created
+  then: it is rejected with 422 and a cause that gives the field path of the expression
+  runs_on: [sim, process, remote]
+
 - id: api/policy/asks-what-users-may-do
   level: must
   source: ["UP:POLICY-AUTHORIZER", "https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/"]
@@ -107,6 +116,15 @@
   then: the first request is rejected, and the second is accepted
   runs_on: [sim, process, remote]
 
+- id: api/policy/warns-of-fields-that-do-not-exist
+  level: must
+  source: ["UP:WH-17", "https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/"]
+  since: "1.30"
+  given: a ValidatingAdmissionPolicy for ConfigMaps with one expression that reads the nonexistent field spec
+  when: the policy is created
+  then: status.typeChecking has a warning for that expression only
+  runs_on: [sim, process, remote]
+
 # Behaviours that a bug of the upstream controller manager or scheduler has broken.
 
 - id: api/policy/checks-types-of-a-schema-with-any-properties
@@ -126,4 +144,20 @@
   given: a ValidatingAdmissionPolicy that denies the deletion of one ConfigMap by resourceNames
   when: that ConfigMap is deleted as part of a collection
   then: the policy does not match, because the request has no name
+  runs_on: [sim, process, remote]
+- id: api/policy/mutations-must-have-their-type
+  level: must
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/admissionregistration/validation/validation.go"]
+  since: "1.36"
+  given: MutatingAdmissionPolicies whose expressions have various static types
+  when: they are created
+  then: only a list of JSONPatch, or an Object for an apply configuration, is accepted; dyn and an empty list are not
+  runs_on: [sim, process, remote]
+- id: api/policy/checks-the-types-of-message-expressions
+  level: must
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/typechecking.go"]
+  since: "1.30"
+  given: a ValidatingAdmissionPolicy for ConfigMaps whose messageExpression reads the nonexistent field spec
+  when: the policy is created
+  then: status.typeChecking has a warning for the messageExpression
   runs_on: [sim, process, remote]

@@ -131,6 +131,15 @@
   then: the items are merged by all keys, and only the parts without a remaining manager are removed
   runs_on: [sim, process, remote]
 
+- id: api/apply/reports-all-conflicts-and-forgets-removed-fields
+  level: must
+  source: ["UP:API-22", "UP:API-23"]
+  since: "1.22"
+  given: fields that one manager has applied, and fields that another has set in two patches
+  when: the second manager applies other values for all of them
+  then: every field is reported as a conflict, and a field that a patch has removed can be applied without force
+  runs_on: [sim, process, remote]
+
 - id: api/apply/takes-over-from-client-side-apply
   level: must
   source: ["UP:API-22"]
@@ -170,6 +179,15 @@
   needs: [disruption]
   runs_on: [sim, process, remote]
 
+- id: api/delete/propagation-replaces-only-its-own-finalizers
+  level: must
+  source: ["UP:API-05", "UP:API-19"]
+  basis: implementation
+  given: an object with a custom finalizer and the finalizer orphan or foregroundDeletion
+  when: it is deleted with propagationPolicy, orphanDependents or neither
+  then: an explicit option replaces the garbage collector's finalizer, and the custom finalizer stays
+  runs_on: [sim, process, remote]
+
 - id: api/delete/waits-for-all-finalizers-and-the-grace-period
   level: must
   source: ["UP:API-19"]
@@ -188,4 +206,18 @@
   when: the selector of the first budget is empty, absent, matching or not matching
   then: the eviction is rejected only with an empty or matching selector
   needs: [nodes>=1]
+  runs_on: [sim, process, remote]
+- id: api/write/duplicate-fields-are-found-in-each-form
+  level: must
+  source: ["https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation"]
+  given: a ConfigMap with a duplicate key
+  when: it is sent as JSON, as YAML, as a merge patch and by server-side apply
+  then: Strict rejects the request, Warn accepts it with a warning, and Ignore accepts it silently; the last value is kept
+  runs_on: [sim, process, remote]
+- id: api/write/strict-validation-reports-fields-in-the-order-of-the-request
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.3/test/e2e/apimachinery/field_validation.go"]
+  given: an object with unknown and duplicate fields
+  when: it is created with fieldValidation=Strict
+  then: the error lists each field once, in the order of the request, and nothing inside an unknown field
   runs_on: [sim, process, remote]

@@ -1,11 +1,137 @@
 # API behaviour that applies to objects of every kind, and the API server's own endpoints.
 
+- id: api/object/create-conflicts-on-a-taken-name
+  level: must
+  source: [UP:API-01]
+  given: an existing object
+  when: another object with the same name is created
+  then: the API server returns 409 AlreadyExists with details; the existing object does not change
+  runs_on: [sim, process, remote]
+
+- id: api/object/create-answers-201
+  level: must
+  source: [UP:API-01]
+  given: an object name that is not in use
+  when: an object with that name is created
+  then: the API server returns 201 with the object, including kind and apiVersion
+  runs_on: [sim, process, remote]
+
+- id: api/object/create-in-a-missing-namespace-is-404
+  level: must
+  source: [UP:API-01]
+  given: a namespace that does not exist
+  when: an object is created in it, by POST or by PUT
+  then: the API server returns 404 NotFound for the namespace
+  runs_on: [sim, process, remote]
+
+- id: api/object/missing-object-is-404
+  level: must
+  source: [UP:API-02]
+  given: an object that does not exist
+  when: it is read, updated or patched
+  then: the API server returns 404 NotFound with details; nothing is created
+  runs_on: [sim, process, remote]
+
+- id: api/object/update-creates-where-the-kind-allows-it
+  level: should
+  source: [UP:API-02, UP:LEASE-01]
+  basis: implementation
+  given: a Lease that does not exist
+  when: the Lease is sent with PUT
+  then: the Lease is created
+  runs_on: [sim, process, remote]
+
+- id: api/object/some-kinds-refuse-update-without-version
+  level: should
+  source: [UP:API-03]
+  basis: implementation
+  given: a Lease
+  when: it is updated without a resourceVersion
+  then: the API server returns 422 with a cause on metadata.resourceVersion
+  runs_on: [sim, process, remote]
+
+- id: api/object/stale-update-conflicts-and-changes-nothing
+  level: must
+  source: [UP:API-03]
+  given: an object that has changed since it was read
+  when: it is updated with the stale resourceVersion
+  then: the API server returns 409 Conflict, and the newer change is kept
+  runs_on: [sim, process, remote]
+
+- id: api/object/stale-patch-conflicts-and-changes-nothing
+  level: must
+  source: [UP:API-03]
+  given: an object that has changed since it was read
+  when: it is patched with the stale resourceVersion
+  then: the API server returns 409 Conflict, and the newer change is kept
+  runs_on: [sim, process, remote]
+
+- id: api/object/update-without-version-is-unconditional
+  level: must
+  source: [UP:API-03]
+  basis: implementation
+  given: an object that has changed since it was read
+  when: it is updated without a resourceVersion
+  then: the update succeeds, and the UID does not change
+  runs_on: [sim, process, remote]
+
+- id: api/object/uid-and-creation-time-never-change
+  level: must
+  source: [UP:API-06]
+  basis: implementation
+  given: an object
+  when: it is updated with a different uid or a different creationTimestamp
+  then: a different uid is rejected with 409, and a different creationTimestamp is ignored
+  runs_on: [sim, process, remote]
+
+- id: api/object/recreated-object-has-another-uid
+  level: must
+  source: [UP:API-06]
+  given: an object that was deleted
+  when: an object with the same name is created
+  then: the new object has a different UID
+  runs_on: [sim, process, remote]
+
+- id: api/object/no-op-update-keeps-the-version
+  level: must
+  source: [UP:API-07]
+  basis: implementation
+  given: an object
+  when: a write leaves the object unchanged
+  then: its resourceVersion does not change; a write that changes the object gives it a new resourceVersion
+  runs_on: [sim, process, remote]
+
+- id: api/object/generation-counts-changes-of-the-spec
+  level: must
+  source: [UP:API-08]
+  given: a ReplicaSet
+  when: "its metadata, spec and status are changed in turn"
+  then: generation starts at 1 and only increases when the spec changes
+  runs_on: [sim, process, remote]
+
+- id: api/object/defaults-are-filled-in
+  level: must
+  source: [API-DEFAULTS, RM-1.1-03]
+  given: objects that omit fields
+  when: they are created
+  then: the response contains the documented defaults
+  runs_on: [sim, process, remote]
+
 - id: api/object/invalid-ones-are-refused-with-their-fields
   level: must
   source: [RM-1.1-03, UP:API-29]
   given: objects with a missing, an invalid or an unsupported field
   when: they are created
   then: the API server returns 422 with a cause that names the field, and nothing is stored
+  runs_on: [sim, process, remote]
+
+- id: api/name/generated-from-a-prefix
+  level: must
+  source: [UP:API-09]
+  basis: implementation
+  given: objects with a generateName
+  when: they are created
+  then: the server appends five characters from a fixed alphabet to the prefix, which it truncates to 58 characters
   runs_on: [sim, process, remote]
 
 - id: api/name/invalid-ones-are-refused
@@ -16,12 +142,55 @@
   then: the API server returns 422 with a cause on metadata.name; the longest valid name is accepted
   runs_on: [sim, process, remote]
 
+- id: api/name/labels-and-annotations-are-checked
+  level: must
+  source: [UP:API-10]
+  given: labels and annotations that are malformed or too long
+  when: objects with them are created
+  then: the API server returns 422 with a cause, and nothing is stored
+  runs_on: [sim, process, remote]
+
+- id: api/name/of-body-and-url-must-agree
+  level: must
+  source: [UP:API-02]
+  basis: implementation
+  given: a request body whose name or namespace differs from the one in the URL
+  when: it is sent
+  then: the API server returns 400 BadRequest, and nothing is stored
+  runs_on: [sim, process, remote]
+
 - id: api/patch/json-patch-applies-its-steps
   level: must
   source: [UP:API-04]
   given: a ConfigMap
   when: a JSON patch with every kind of operation is sent
   then: the operations are applied in order
+  runs_on: [sim, process, remote]
+
+- id: api/patch/failed-json-patch-test-changes-nothing
+  level: must
+  source: [UP:API-04]
+  basis: implementation
+  given: a JSON patch whose test operation fails
+  when: it is sent
+  then: the API server returns 422 and applies none of the operations
+  runs_on: [sim, process, remote]
+
+- id: api/patch/malformed-is-400
+  level: must
+  source: [UP:API-04]
+  given: a malformed patch
+  when: it is sent
+  then: the API server returns 400, and nothing changes
+  runs_on: [sim, process, remote]
+
+- id: api/patch/unknown-media-type-is-415
+  level: must
+  source: [UP:API-04]
+  basis: implementation
+  given: a patch with the content type application/json
+  when: it is sent
+  then: the API server returns 415 UnsupportedMediaType, and nothing changes
   runs_on: [sim, process, remote]
 
 - id: api/patch/merge-removes-by-null-and-replaces-lists
@@ -43,6 +212,30 @@
   then: containers are merged by name, and the $patch directives delete and replace work
   runs_on: [sim, process, remote]
 
+- id: api/patch/result-must-be-valid
+  level: must
+  source: [UP:API-04, RM-1.1-03]
+  given: a ReplicaSet
+  when: a patch would make it invalid
+  then: the API server returns 422 with a cause, and nothing changes
+  runs_on: [sim, process, remote]
+
+- id: api/apply/creates-what-is-missing
+  level: must
+  source: [UP:API-22]
+  given: an object that does not exist
+  when: a configuration is applied with server-side apply, and then a changed configuration
+  then: the first apply creates the object and returns 201; the second changes it and returns 200
+  runs_on: [sim, process, remote]
+
+- id: api/apply/creates-namespaces
+  level: must
+  source: [UP:API-22]
+  given: a namespace that does not exist
+  when: the Namespace is sent with server-side apply, as Helm does
+  then: the namespace is created
+  runs_on: [sim, process, remote]
+
 - id: api/apply/needs-a-manager
   level: must
   source: [UP:API-22]
@@ -51,12 +244,37 @@
   then: the API server returns 422 with a cause on fieldManager, and nothing is stored
   runs_on: [sim, process, remote]
 
+- id: api/apply/removes-what-is-no-longer-applied
+  level: must
+  source: [UP:API-22]
+  given: an object that two field managers apply
+  when: one of them applies fewer fields than before
+  then: the fields that only this manager applied are removed
+  runs_on: [sim, process, remote]
+
+- id: api/apply/conflicts-name-manager-and-field
+  level: must
+  source: [UP:API-22]
+  basis: implementation
+  given: an object created with server-side apply
+  when: another field manager applies a different value for a field
+  then: the apply is rejected with 409 and a message that names the manager and the field; a forced apply takes ownership of the field
+  runs_on: [sim, process, remote]
+
 - id: api/apply/lists-merge-by-key
   level: must
   source: [UP:API-22]
   given: a Deployment with one container in its template
   when: another field manager applies a second container
   then: the template has both containers, and each manager can change its own
+  runs_on: [sim, process, remote]
+
+- id: api/apply/other-writes-take-fields
+  level: must
+  source: [UP:API-23]
+  given: an object created with server-side apply
+  when: another client patches one of its fields
+  then: that client becomes the field's owner, and the next apply with a different value conflicts
   runs_on: [sim, process, remote]
 
 - id: api/apply/scaling-takes-the-replicas
@@ -74,6 +292,22 @@
   given: an object created with server-side apply
   when: the same configuration is applied again later
   then: the object does not change, not even its resourceVersion
+  runs_on: [sim, process, remote]
+
+- id: api/apply/managers-are-not-applied
+  level: must
+  source: [UP:API-22]
+  given: an object that does not exist
+  when: a configuration with managedFields is applied
+  then: the API server returns 400, and nothing is stored
+  runs_on: [sim, process, remote]
+
+- id: api/apply/tracking-can-be-reset
+  level: must
+  source: [UP:API-23]
+  given: an object created with server-side apply
+  when: its managedFields are set to a single empty entry
+  then: its fields keep their values but no longer have a manager
   runs_on: [sim, process, remote]
 
 - id: api/list/shows-every-acknowledged-write
@@ -135,6 +369,30 @@
   given: resourceVersionMatch without a resourceVersion, with an unknown value, or Exact with resourceVersion 0
   when: a list is requested with these options
   then: the API server returns 422 with a cause on resourceVersionMatch
+  runs_on: [sim, process, remote]
+
+- id: api/selector/label-requirements
+  level: must
+  source: [UP:API-17]
+  given: objects with different labels
+  when: they are listed with each form of label requirement
+  then: exactly the matching objects are returned, and a malformed selector is rejected with 400
+  runs_on: [sim, process, remote]
+
+- id: api/selector/fields
+  level: must
+  source: [UP:API-17]
+  given: objects of two kinds
+  when: they are listed with field selectors
+  then: exactly the matching objects are returned
+  runs_on: [sim, process, remote]
+
+- id: api/selector/unknown-field-is-400
+  level: must
+  source: [UP:API-17]
+  given: a field that the kind does not support in field selectors
+  when: a list is requested with a selector on that field
+  then: the API server returns 400 BadRequest
   runs_on: [sim, process, remote]
 
 - id: api/watch/delivers-each-change-once-in-order
@@ -249,6 +507,14 @@
   runs_on: [sim, process, remote]
   profile: roadmap
 
+- id: api/delete/answers-success-then-404
+  level: must
+  source: [UP:API-05]
+  given: an object
+  when: it is deleted twice
+  then: the first request returns a Status of Success that names the object, and the second returns 404
+  runs_on: [sim, process, remote]
+
 - id: api/delete/preconditions-must-hold
   level: must
   source: [UP:API-05]
@@ -281,12 +547,38 @@
   then: adding the finalizer is rejected with 422, and removing the deletionTimestamp has no effect
   runs_on: [sim, process, remote]
 
+- id: api/delete/collection-honours-its-selector
+  level: must
+  source: [UP:API-18]
+  given: objects of which some match a selector, including one with a finalizer
+  when: the collection is deleted with that selector
+  then: the matching objects are deleted, the one with the finalizer remains until the finalizer is removed, and the other objects are not affected
+  runs_on: [sim, process, remote]
+
+- id: api/write/dry-run-stores-nothing
+  level: must
+  source: [UP:API-24]
+  maps_to:
+    - "[sig-cli] Kubectl client Kubectl server-side dry-run should check if kubectl can dry-run update Pods"
+  given: objects
+  when: "they are created, changed and deleted with dryRun=All"
+  then: the responses are the same as for real writes, including validation errors, and nothing is stored
+  runs_on: [sim, process, remote]
+
 - id: api/write/dry-run-is-refused-like-the-write
   level: must
   source: [UP:API-24, UP:RQ-15]
   given: a name that is in use, and a ResourceQuota
   when: objects are created with dryRun=All under that name, within the quota, and beyond the quota
   then: the used name is rejected with 409 AlreadyExists and exceeding the quota with 403; a dry run is not charged to the quota
+  runs_on: [sim, process, remote]
+
+- id: api/write/other-dry-runs-are-refused
+  level: must
+  source: [UP:API-24]
+  given: a dryRun value other than All
+  when: an object is created with it
+  then: the API server returns 422 with a cause, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/write/strict-validation-names-unknown-and-duplicate-fields
@@ -299,6 +591,18 @@
   given: a body with unknown and duplicate fields
   when: it is sent with fieldValidation=Strict
   then: the request is rejected with 400 and a message that lists each of these fields
+  runs_on: [sim, process, remote]
+
+- id: api/write/strict-validation-is-for-changes-too
+  level: must
+  source: [UP:API-25]
+  basis: implementation
+  maps_to:
+    - "[sig-api-machinery] FieldValidation should detect unknown and duplicate fields of a typed object"
+    - "[sig-api-machinery] FieldValidation should detect unknown metadata fields of a typed object"
+  given: an object
+  when: it is updated, or patched with any patch type, with fieldValidation=Strict and an unknown field
+  then: the update is rejected with 400, the patches are rejected with 422, and nothing changes
   runs_on: [sim, process, remote]
 
 - id: api/write/unknown-fields-are-warned-of-and-dropped
@@ -319,12 +623,86 @@
   then: the request succeeds without a warning
   runs_on: [sim, process, remote]
 
+- id: api/subresource/status-and-spec-are-written-apart
+  level: must
+  source: [UP:API-26]
+  given: a Pod
+  when: a change of both spec and status is sent to the Pod, and then to its status subresource
+  then: the request to the Pod changes only the spec, and the request to the subresource changes only the status
+  runs_on: [sim, process, remote]
+
+- id: api/subresource/create-ignores-status
+  level: must
+  source: [UP:API-26]
+  given: a Pod with a status
+  when: it is created
+  then: the server ignores the submitted status and sets the initial status itself
+  runs_on: [sim, process, remote]
+
+- id: api/subresource/scale-changes-replicas-only
+  level: must
+  source: [UP:API-27]
+  given: a ReplicaSet
+  when: its scale subresource is read, updated and patched
+  then: the subresource is an autoscaling/v1 Scale with the selector as a string; writes change only spec.replicas, and a negative count is rejected with 422
+  runs_on: [sim, process, remote]
+
 - id: api/representation/protobuf-bodies-are-taken
   level: must
   source: [UP:API-28]
   given: a ReplicaSet with zero replicas, encoded in protobuf
   when: it is created
   then: every field is decoded, including the zero, and invalid bytes are rejected with 400
+  runs_on: [sim, process, remote]
+
+- id: api/representation/yaml-in-and-out
+  level: must
+  source: [UP:API-28]
+  given: a ConfigMap in YAML
+  when: it is created, and a ConfigMap is read as YAML
+  then: the content is the same as in JSON
+  runs_on: [sim, process, remote]
+
+- id: api/representation/lists-as-tables
+  level: must
+  source: [UP:API-28]
+  given: pods
+  when: they are listed as a Table
+  then: the Table has column definitions and, for each pod, a row with cells and the pod's metadata
+  runs_on: [sim, process, remote]
+
+- id: api/representation/metadata-only
+  level: must
+  source: [UP:API-28]
+  basis: api-reference
+  given: ConfigMaps
+  when: they are read as PartialObjectMetadata
+  then: the response contains metadata but no data
+  runs_on: [sim, process, remote]
+
+- id: api/error/unsupported-accept-is-406
+  level: must
+  source: [UP:API-28, UP:API-29]
+  given: an Accept header without a type that the server supports
+  when: an object is read
+  then: the API server returns 406 NotAcceptable
+  runs_on: [sim, process, remote]
+
+- id: api/error/unsupported-body-is-415
+  level: must
+  source: [UP:API-28, UP:API-29]
+  basis: implementation
+  given: a body with an unknown media type
+  when: it is sent
+  then: the API server returns 415 UnsupportedMediaType
+  runs_on: [sim, process, remote]
+
+- id: api/error/malformed-body-is-400
+  level: must
+  source: [UP:API-29, RM-1.1-03]
+  given: bodies that are not valid objects of the kind
+  when: they are sent
+  then: the API server returns 400 BadRequest, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/error/body-over-the-limit-is-413
@@ -334,6 +712,30 @@
   given: a body of 4 MiB
   when: it is sent
   then: the API server returns 413, and nothing is stored
+  runs_on: [sim, process, remote]
+
+- id: api/error/status-tells-all
+  level: must
+  source: [UP:API-29]
+  given: an object that does not exist
+  when: it is read
+  then: the response is a Status with code, reason, message and details
+  runs_on: [sim, process, remote]
+
+- id: api/error/unknown-paths-are-404
+  level: must
+  source: [UP:API-29]
+  given: paths, groups, versions and resources that do not exist
+  when: they are read
+  then: the API server returns 404
+  runs_on: [sim, process, remote]
+
+- id: api/error/wrong-method-is-405
+  level: must
+  source: [UP:API-29]
+  given: an existing path
+  when: it is requested with a method that it does not support
+  then: the API server returns 405
   runs_on: [sim, process, remote]
 
 - id: api/discovery/lists-versions-groups-and-resources
@@ -358,6 +760,35 @@
   given: an API server
   when: /api and /apis are requested in the aggregated format
   then: both documents list their groups with versions and resources, and have an ETag
+  runs_on: [sim, process, remote]
+
+- id: api/discovery/openapi-index-leads-to-schemas
+  level: must
+  source: [UP:API-30]
+  since: "1.27"
+  given: an API server
+  when: the OpenAPI v3 index is read, and its links are followed
+  then: the links lead to the schema of each kind, at a URL that contains the document's hash
+  runs_on: [sim, process, remote]
+
+- id: api/server/health
+  level: must
+  source: [UP:API-33]
+  given: a healthy API server
+  when: "/healthz, /livez and /readyz are read"
+  then: each endpoint returns ok; ?verbose lists the checks, ?exclude skips a check, and each check has its own path
+  runs_on: [sim, process, remote]
+
+- id: api/server/version
+  level: must
+  source: [UP:API-33]
+  basis: implementation
+  maps_to:
+    - "[sig-api-machinery] server version should find the server version"
+    - "[sig-cli] Kubectl client Kubectl version should check is all data is printed"
+  given: an API server
+  when: /version is read
+  then: the response has major, minor and a matching gitVersion
   runs_on: [sim, process, remote]
 
 - id: api/kind/serves-every-verb
@@ -400,12 +831,39 @@
   then: only the status subresource changes the status, and it does not change the spec
   runs_on: [sim, process, remote]
 
+- id: api/event/one-object-in-two-groups
+  level: must
+  source: [UP:EV-01]
+  maps_to:
+    - "[sig-instrumentation] Events API should ensure that an event can be fetched, patched, deleted, and listed"
+  given: an Event created in the core group
+  when: it is read and deleted through events.k8s.io
+  then: both groups serve the same object, each with its own field names
+  runs_on: [sim, process, remote]
+
 - id: api/event/each-group-watches-its-own-form
   level: must
   source: [UP:EV-01]
   given: a watch on Events in the core group, and one in events.k8s.io
   when: an Event is created
   then: each watch delivers the Event with the apiVersion and the field names of its group
+  runs_on: [sim, process, remote]
+
+- id: api/event/selected-by-what-it-is-about
+  level: must
+  source: [UP:EV-05]
+  given: Events
+  when: they are listed with field selectors
+  then: exactly the matching Events are returned
+  runs_on: [sim, process, remote]
+
+- id: api/event/lives-where-its-object-does
+  level: must
+  source: [UP:EV-03]
+  basis: implementation
+  given: an Event about an object in another namespace
+  when: it is created
+  then: the API server returns 422 with a cause on involvedObject.namespace
   runs_on: [sim, process, remote]
 
 - id: api/event/neither-limited-nor-waited-for

@@ -11,6 +11,15 @@
   then: missing values are filled in, and an annotation lists them
   runs_on: [sim, process, remote]
 
+- id: config/limits/follow-from-each-other
+  level: must
+  source: [UP:LR-01]
+  basis: implementation
+  given: no LimitRange
+  when: a LimitRange is created with only some of its values
+  then: default is set to max where it is missing, and a missing defaultRequest is set to default or else to min
+  runs_on: [sim, process, remote]
+
 - id: config/limits/refuse-what-is-too-small-or-too-large
   level: must
   source: [UP:LR-03, RM-3.4-02]
@@ -76,6 +85,15 @@
   given: a LimitRange with a default limit
   when: a pod is created whose container has a larger request and no limit
   then: the pod is rejected with 422, as if the container had set both values itself
+  runs_on: [sim, process, remote]
+
+- id: config/limits/must-make-sense
+  level: must
+  source: [UP:LR-07, UP:LR-05]
+  basis: implementation
+  given: no LimitRange
+  when: LimitRanges with contradictory values or unknown names are created
+  then: each is rejected with 422 and a cause that names the field
   runs_on: [sim, process, remote]
 
 - id: config/limits/combine-the-defaults-of-several-ranges

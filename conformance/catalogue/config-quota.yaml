@@ -153,3 +153,12 @@
   when: the Service is updated to request a node port
   then: the update is rejected with 403, and other updates of the Service succeed
   runs_on: [sim, process, remote]
+
+- id: config/quota/limits-what-there-is
+  level: must
+  source: [UP:RQ-01]
+  basis: implementation
+  given: no ResourceQuota
+  when: ResourceQuotas with an unknown resource, a negative quantity or a fractional pod count are created
+  then: each is rejected with 422 and a cause that names the field
+  runs_on: [sim, process, remote]

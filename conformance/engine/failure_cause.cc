@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cctype>
 
-#include "conformance/cases.h"
 #include "conformance/known_assertions.h"
 
 namespace kp::cli {
@@ -65,8 +64,7 @@ std::string CauseOf(const reports::TestResult& result, std::string_view message)
   const std::string_view statement = StatementOf(message);
   std::string cause = WithoutVolatileWords(step == result.steps.rend() ? "" : step->text);
   // A table and a case go on after a wrong row, and a further wrong row is another failure.
-  const bool has_rows = statement.ends_with(':') || result.id.starts_with("documented/") ||
-                        conformance::BuiltinCases().by_id.contains(result.id);
+  const bool has_rows = statement.ends_with(':') || result.id.starts_with("documented/");
   for (const std::string& check :
        has_rows ? conformance::FailedChecksIn(message) : std::vector{std::string(statement)}) {
     // text of: the failures of cases in stored results

@@ -49,11 +49,11 @@ def _of_examples(directory: Path) -> Iterator[Citation]:
 def _cited_by(steps: list[dict[str, Any]]) -> Iterator[str]:
     for step in steps:
         yield from str(step.get("cites", "")).split()
-        yield from _cited_by([*step.get("steps", []), *step.get("accepts", []), *step.get("rejects", [])])
+        yield from _cited_by(step.get("steps", []))
 
 
 def _of_cases(directory: Path) -> Iterator[Citation]:
-    for path in sorted(set(directory.rglob("*.yaml")) - {directory / "samples.yaml"}):
+    for path in sorted(set(directory.glob("*.yaml")) - {directory / "samples.yaml"}):
         for case in yaml.load(path.read_bytes(), getattr(yaml, "CSafeLoader", yaml.SafeLoader)):
             name = case["id"]
             yield from (Citation(cited, f"{path}: {name}", name, lack=case.get("bundled", ""))

@@ -31,7 +31,7 @@ def release_of(record: Run) -> str:
 @functools.cache
 def capabilities() -> dict[str, set[str]]:
     """What each behaviour of the catalogue needs."""
-    paths = [*ROOT.glob("conformance/catalogue/*.yaml"), *ROOT.glob("conformance/cases/**/*.yaml")]
+    paths = [*ROOT.glob("conformance/catalogue/*.yaml"), *ROOT.glob("conformance/cases/*.yaml")]
     files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in paths]
     entries = [entry for file in files if isinstance(file, list) for entry in file if "then" in entry]
     return {entry["id"]: {need.partition(">=")[0] for need in entry.get("needs", [])} for entry in entries}

@@ -69,7 +69,7 @@ class Confirmations(unittest.TestCase):
 
     def test_the_table_names_only_behaviours_of_the_catalogue(self):
         catalogue = "".join(path.read_text() for directory in ("catalogue", "cases")
-                            for path in (matrix.ROOT / "conformance" / directory).rglob("*.yaml"))
+                            for path in (matrix.ROOT / "conformance" / directory).glob("*.yaml"))
         listed = {line.split()[0] for line in matrix.CONFIRMED.read_text().splitlines() if not line.startswith("#")}
         self.assertEqual(listed - set(re.findall(r"^- id: (\S+)", catalogue, re.M)), set())
 

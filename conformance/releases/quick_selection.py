@@ -47,8 +47,7 @@ class Cover:
     """The behaviours that a quick run could have, with their costs and the mutants that they detect."""
 
     def __init__(self) -> None:
-        listed = [*read_lists("conformance/catalogue/*.yaml"), *read_lists("conformance/cases/*/*.yaml")]
-        self.entries = {entry["id"]: entry for entry in listed if "then" in entry}
+        self.entries = {entry["id"]: entry for entry in read_lists("conformance/catalogue/*.yaml") if "then" in entry}
         self.mutants: dict[str, set[str]] = collections.defaultdict(set)
         self.file_of: dict[str, str] = {}
         for mutant in read_lists("chaos/mutants/*.yaml"):
@@ -67,7 +66,7 @@ class Cover:
     @staticmethod
     def is_usual(entry: dict[str, Any]) -> bool:
         """Whether it runs on a user's cluster without further flags."""
-        return ("remote" in entry.get("runs_on", ["remote"]) and entry.get("profile", "upstream") == "upstream" and
+        return ("remote" in entry["runs_on"] and entry.get("profile", "upstream") == "upstream" and
                 "until" not in entry and not needs_of(entry) & {"fast-time", "disruption", "dual-stack"})
 
     def cost_s(self, names: Iterable[str]) -> float:

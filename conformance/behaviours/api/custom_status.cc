@@ -65,4 +65,38 @@ BEHAVIOUR("api/custom/applying-the-status-owns-no-metadata") {
            "the manager owns only the status: " + api::ToJson(owned));
 }
 
+BEHAVIOUR("api/custom/scale-omits-an-empty-selector") {
+  const Value version = things::VersionWith("{type: object, properties: {size: {type: integer}}}");
+  const Value scale =
+      Parsed("{specReplicasPath: .spec.size, statusReplicasPath: .status.size, labelSelectorPath: .status.selector}");
+  const OwnKind kind = things::Define(t, Arr({version.With({"subresources", "scale"}, scale)}));
+  t.MustCreate(kind.resource, kind.Object("a", "{size: 1}"));
+  t.ExpectEq(t.Must(t.Get(kind.resource, "a", "scale"), "read the scale")["status"], Obj({{"replicas", 0}}),
+             "its status");
+}
+
+BEHAVIOUR("api/custom/status-lists-reject-duplicates") {
+  const Value lists = Parsed(R"(
+atomic: {type: array, items: {type: integer}}
+set: {type: array, items: {type: integer}, x-kubernetes-list-type: set}
+map:
+  type: array
+  x-kubernetes-list-type: map
+  x-kubernetes-list-map-keys: [name]
+  items: {type: object, required: [name], properties: {name: {type: string}, size: {type: integer}}}
+)");
+  const Value version =
+      VersionsWithMaximum(10)[0].With({"schema", "openAPIV3Schema", "properties", "status", "properties"}, lists);
+  const OwnKind kind = things::Define(t, Arr({version}));
+  t.MustCreate(kind.resource, kind.Object("a", "{}"));
+  const Changed status{kind.resource, "a", "status"};
+  ExpectAccepted(t, status,
+                 {{"distinct entries", StatusPatch("{set: [1, 2], map: [{name: a}, {name: b}]}")},
+                  {"a duplicate in an atomic list", StatusPatch("{atomic: [1, 1]}")}});
+  ExpectRefused(t, status,
+                {{"a duplicate in a set", StatusPatch("{set: [1, 2, 1]}"), "status.set[2]", "FieldValueDuplicate"},
+                 {"a duplicate key", StatusPatch("{map: [{name: a, size: 1}, {name: a, size: 2}]}"), "status.map[1]",
+                  "FieldValueDuplicate"}});
+}
+
 }  // namespace kp::conformance

@@ -1,4 +1,4 @@
-// Deletion: its options, finalizers and preconditions.
+// Deletion: at once, held by finalizers, guarded by preconditions, of many.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
 #include "conformance/behaviours/lost_answers.h"
@@ -17,6 +17,21 @@ Value Held(std::string_view name) { return ConfigMap(name).With({"metadata", "fi
 Value OfFinalizers(const Value& finalizers) { return Obj({{"metadata", Obj({{"finalizers", finalizers}})}}); }
 
 }  // namespace
+
+BEHAVIOUR("api/delete/answers-success-then-404") {
+  Value made = t.MustCreate(kConfigMaps, ConfigMap("a"));
+  t.Cite("b66689ae73 c90bdd5782 cdef3db84f");
+  t.Once([&] {
+    Value status = t.Must(t.Delete(kConfigMaps, "a"), "delete");
+    t.ExpectEq(status["kind"], "Status", "the answer's kind");
+    t.ExpectEq(status["status"], "Success", "the answer's status");
+    t.ExpectEq(status["details"]["name"], "a", "details.name");
+    t.ExpectEq(status["details"]["uid"], UidOf(made), "details.uid");
+    t.ExpectError(t.Delete(kConfigMaps, "a"), 404, "NotFound");
+  });
+  t.EndCitation();
+  t.ExpectError(t.Get(kConfigMaps, "a"), 404, "NotFound");
+}
 
 BEHAVIOUR("api/delete/preconditions-must-hold") {
   Value made = t.MustCreate(kConfigMaps, ConfigMap("a"));
@@ -74,6 +89,22 @@ BEHAVIOUR("api/delete/goes-on-once-begun") {
   t.MustDelete(kConfigMaps, "a");
   t.ExpectEq(t.MustGet(kConfigMaps, "a").At({"metadata", "deletionTimestamp"}), since, "deletionTimestamp");
   RemoveFinalizers(t, kConfigMaps, "a");
+}
+
+BEHAVIOUR("api/delete/collection-honours-its-selector") {
+  for (const char* name : {"a", "b"}) t.MustCreate(kConfigMaps, WithLabels(ConfigMap(name), Obj({{"kp", "go"}})));
+  t.MustCreate(kConfigMaps, WithLabels(Held("held"), Obj({{"kp", "go"}})));
+  t.MustCreate(kConfigMaps, WithLabels(ConfigMap("c"), Obj({{"kp", "stay"}})));
+  t.Cite("a12c41b9c5");
+  MustSend(t, "DELETE", PathTo(t, kConfigMaps) + "?labelSelector=kp%3Dgo", 200);
+  t.ExpectEq(NamesOf(t.MustList(kConfigMaps, {.label_selector = "kp"})), "c held", "what is left");
+  t.Cite("647d0db436");
+  t.Expect(IsTerminating(t.MustGet(kConfigMaps, "held")), "the object with a finalizer is being deleted");
+  t.Expect(!IsTerminating(t.MustGet(kConfigMaps, "c")), "objects that are not selected stay");
+  t.Cite("681dd098dc");
+  t.MustPatch(kConfigMaps, "held", PatchType::kMerge, OfFinalizers(nullptr));
+  MustSend(t, "DELETE", PathTo(t, kConfigMaps) + "?fieldSelector=metadata.name%3Dc", 200);
+  t.ExpectEq(NamesOf(t.MustList(kConfigMaps, {.label_selector = "kp"})), "", "what is left");
 }
 
 }  // namespace kp::conformance

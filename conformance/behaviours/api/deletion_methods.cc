@@ -7,6 +7,7 @@
 
 namespace kp::conformance {
 
+using client::kConfigMaps;
 using client::kPodDisruptionBudgets;
 using client::kPods;
 using client::PatchType;
@@ -69,6 +70,30 @@ BEHAVIOUR("api/delete/options-apply-to-collections-and-evictions") {
     t.EndCitation();
   }
   t.Expect(!IsGoing(t, "bystander"), "the other pod is not deleted");
+}
+
+BEHAVIOUR("api/delete/propagation-replaces-only-its-own-finalizers") {
+  struct Case {
+    const char* before;
+    const char* query;
+    const char* after;
+  };
+  for (const Case& each : std::initializer_list<Case>{{"orphan", "", "orphan"},
+                                                      {"foregroundDeletion", "", "foregroundDeletion"},
+                                                      {"orphan", "&propagationPolicy=Foreground", "foregroundDeletion"},
+                                                      {"foregroundDeletion", "&propagationPolicy=Orphan", "orphan"},
+                                                      {"foregroundDeletion", "&propagationPolicy=Background", nullptr},
+                                                      {"foregroundDeletion", "&orphanDependents=true", "orphan"},
+                                                      {"orphan", "&orphanDependents=false", nullptr}}) {
+    const std::string name = "map-" + t.random().NameSuffix(5);
+    const Value own = Arr({"kubeproof.test/hold"});
+    t.MustCreate(kConfigMaps, ConfigMap(name).With({"metadata", "finalizers"}, own.Append(each.before)));
+    // A dry run keeps the garbage collector from removing its finalizer.
+    const Exchange deleted = Send(t, "DELETE", PathTo(t, kConfigMaps, name) + "?dryRun=All" + each.query);
+    t.MustPatch(kConfigMaps, name, PatchType::kMerge, Parsed("{metadata: {finalizers: null}}"));
+    t.ExpectEq(deleted.body["metadata"]["finalizers"], each.after == nullptr ? own : own.Append(each.after),
+               std::string("the finalizers after ") + each.before + each.query);
+  }
 }
 
 BEHAVIOUR("api/delete/waits-for-all-finalizers-and-the-grace-period") {

@@ -1,8 +1,9 @@
-// What the server says about itself: groups, resources, schemas, health.
+// What the server says about itself: groups, resources, schemas, version, health.
 #include <set>
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
+#include "reference/base/strings.h"
 
 namespace kp::conformance {
 
@@ -95,6 +96,41 @@ BEHAVIOUR("api/discovery/aggregated-in-two-documents") {
   t.Expect(!Named(deployments["subresources"], "subresource", "scale").is_null(), "their subresource scale");
 }
 
+BEHAVIOUR("api/discovery/openapi-index-leads-to-schemas") {
+  t.Cite("2240ea8179 5b14978178 5ed2a6dc63 e86a1c9599");
+  Value index = MustSend(t, "GET", "/openapi/v3", 200).body;
+  for (const char* path : {"api/v1", "apis/apps/v1"}) {
+    std::string url = index["paths"][path]["serverRelativeURL"].str();
+    std::string stem = "/openapi/v3/" + std::string(path) + "?hash=";
+    t.Expect(url.starts_with(stem) && url.size() > stem.size(), "the index has " + std::string(path));
+    Value document = MustSend(t, "GET", url, 200).body;
+    t.Expect(document["openapi"].AsString().starts_with("3."), "the version of OpenAPI");
+    bool core = std::string_view(path) == "api/v1";
+    std::string schema = core ? "io.k8s.api.core.v1.Pod" : "io.k8s.api.apps.v1.Deployment";
+    const Value& found = document["components"]["schemas"][schema];
+    t.Expect(found["properties"].Has("spec"), "the schema " + schema);
+    const Value& gvk = found["x-kubernetes-group-version-kind"][0];
+    t.ExpectEq(gvk["kind"], core ? "Pod" : "Deployment", "the kind that the schema describes");
+  }
+}
+
+BEHAVIOUR("api/server/health") {
+  t.Cite("008a6af104 7915a1aa5a 8c97de7eda 9808f0a4e6");
+  for (const char* path : {"/healthz", "/livez", "/readyz", "/livez/ping", "/readyz/ping"}) {
+    t.ExpectEq(MustSend(t, "GET", path, 200, {.accept = "*/*"}).text, "ok", path);
+  }
+  t.Cite("7915a1aa5a");
+  std::string verbose = MustSend(t, "GET", "/readyz?verbose", 200, {.accept = "*/*"}).text;
+  t.Expect(verbose.find("[+]ping ok\n") != std::string::npos, "the list of checks: " + verbose);
+  t.EndCitation();
+  t.Expect(verbose.find("readyz check passed") != std::string::npos, "the summary: " + verbose);
+  t.Cite("25ec075a76");
+  std::string fewer = MustSend(t, "GET", "/readyz?verbose&exclude=ping", 200, {.accept = "*/*"}).text;
+  t.Expect(fewer.find("[+]ping ok\n") == std::string::npos, "an excluded check: " + fewer);
+  t.EndCitation();
+  MustSend(t, "GET", "/livez/no-such-check", 404, {.accept = "*/*"});
+}
+
 BEHAVIOUR("api/server/health-checks-are-published-as-metrics") {
   // The two requests may reach different API servers.
   t.Eventually("/metrics/slis has the result of the check ping", [&] {
@@ -116,6 +152,19 @@ BEHAVIOUR("api/discovery/openapi-omits-empty-parameter-lists") {
       t.Expect(part.value != Value::EmptyArray() && part.value["parameters"] != Value::EmptyArray(), what);
     }
   }
+}
+
+BEHAVIOUR("api/server/version") {
+  Value version = MustSend(t, "GET", "/version", 200).body;
+  t.Cite("a5378dddf3");
+  t.ExpectEq(version["major"], "1", "major");
+  t.Cite("6cc0543d85");
+  std::string minor = version["minor"].str();
+  // Some vendors append a sign, as "32+".
+  while (!minor.empty() && minor.back() == '+') minor.pop_back();
+  t.Expect(ParseInt(minor).value_or(0) >= 20, "minor is a number: " + minor);
+  std::string prefix = "v1." + minor + ".";
+  t.Expect(version["gitVersion"].AsString().starts_with(prefix), "gitVersion fits: " + version["gitVersion"].str());
 }
 
 }  // namespace kp::conformance

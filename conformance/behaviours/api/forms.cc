@@ -10,6 +10,7 @@ namespace kp::conformance {
 using api::ToJson;
 using client::kConfigMaps;
 using client::kDeployments;
+using client::kEndpointSlices;
 using client::kPods;
 using client::kServices;
 
@@ -62,6 +63,21 @@ Value IdlePod(const std::string& name) { return Pod(name).With({"spec", "schedul
 
 }  // namespace
 
+BEHAVIOUR("api/forms/items-of-lists-leave-the-kind-to-the-list") {
+  t.MustCreate(kConfigMaps, ConfigMap("a"));
+  for (const std::string& target : {PathTo(t, kConfigMaps), PathTo(t, kConfigMaps) + "?limit=1"}) {
+    const Value list = MustSend(t, "GET", target, 200).body;
+    t.ExpectEq(list["kind"], "ConfigMapList", "the list's kind");
+    t.ExpectEq(list["apiVersion"], "v1", "its version");
+    t.Expect(!list["items"].items().empty(), "the list has items");
+    for (const Value& item : list["items"].items()) {
+      t.Expect(!item.Has("kind") && !item.Has("apiVersion"), "an item without kind and apiVersion: " + ToJson(item));
+    }
+  }
+  t.ExpectEq(MustSend(t, "GET", PathTo(t, kConfigMaps, "a"), 200).body["kind"], "ConfigMap",
+             "the kind of a single object");
+}
+
 BEHAVIOUR("api/forms/what-nobody-set-is-written-empty") {
   t.LeaveAlone(PodAspect::kResources);
   const Value service = t.MustCreate(kServices, Service("a", Obj({{"app", "web"}})));
@@ -77,6 +93,22 @@ BEHAVIOUR("api/forms/what-nobody-set-is-written-empty") {
     t.NotApplicable(reports::Inferred("mutating-admission",
                                       "the template has requests, as when admission gives templates resources"));
   t.ExpectEq(container["resources"], Obj({}), "the resources of a container");
+}
+
+BEHAVIOUR("api/forms/sending-back-what-was-read-changes-nothing") {
+  t.MustCreate(kPods, IdlePod("a"));
+  // Its endpoint has conditions as soon as it is read.
+  t.MustCreate(kEndpointSlices, Obj({{"apiVersion", "discovery.k8s.io/v1"},
+                                     {"kind", "EndpointSlice"},
+                                     {"metadata", Obj({{"name", "a"}})},
+                                     {"addressType", "IPv4"},
+                                     {"endpoints", Arr({Obj({{"addresses", Arr({"10.1.2.3"})}})})}}));
+  for (const client::Resource& resource : {kPods, kEndpointSlices}) {
+    const Value read = MustSend(t, "GET", PathTo(t, resource, "a"), 200).body;
+    const Exchange sent =
+        MustSend(t, "PUT", PathTo(t, resource, "a"), 200, {.content_type = "application/json", .body = ToJson(read)});
+    t.ExpectEq(sent.body, read, "the answer");
+  }
 }
 
 BEHAVIOUR("api/forms/protobuf-says-the-same-as-json") {
@@ -133,6 +165,13 @@ BEHAVIOUR("api/forms/metadata-comes-in-protobuf") {
   const Value one = Decoded(t, MustSend(t, "GET", PathTo(t, kConfigMaps, "a"), 200, {.accept = accept}).text);
   t.ExpectEq(one["kind"], "PartialObjectMetadata", "the kind");
   t.ExpectEq(NameOf(one), "a", "the name");
+}
+
+BEHAVIOUR("api/forms/metadata-are-asked-for-by-their-name") {
+  t.MustCreate(kConfigMaps, ConfigMap("a", Obj({{"k", "v"}})));
+  const std::string accept = "application/json;v=v1;g=meta.k8s.io;as=PartialObjectMetadata";
+  MustSend(t, "GET", PathTo(t, kConfigMaps, "a"), 406, {.accept = accept + "List"});
+  MustSend(t, "GET", PathTo(t, kConfigMaps), 406, {.accept = accept});
 }
 
 BEHAVIOUR("api/forms/the-best-accepted-type-is-taken") {

@@ -91,6 +91,21 @@ BEHAVIOUR("api/kind/serves-every-verb") {
   for (const auto& [resource, object] : Kinds(t)) ServesEveryVerb(t, resource, object);
 }
 
+BEHAVIOUR("api/event/one-object-in-two-groups") {
+  t.MustCreate(client::kEvents, EventAbout(t, "e", "Tested"));
+  t.Cite("8edd35d7cf abb632b708");
+  Value other = t.MustGet(kEventsOfGroup, "e");
+  t.ExpectEq(other["apiVersion"], "events.k8s.io/v1", "its version in the other group");
+  t.EndCitation();
+  t.ExpectEq(other["note"], "it happened", "message is note there");
+  t.Cite("a4a9b1ecec");
+  t.ExpectEq(other["regarding"]["name"], "a", "involvedObject is regarding there");
+  t.EndCitation();
+  t.ExpectEq(other["reason"], "Tested", "the reason");
+  t.MustDelete(kEventsOfGroup, "e");
+  t.ExpectError(t.Get(client::kEvents, "e"), 404, "NotFound");
+}
+
 BEHAVIOUR("api/event/each-group-watches-its-own-form") {
   const std::string version = VersionOf(t.Must(t.List(client::kEvents), "list"));
   const auto core = t.Watch(client::kEvents, {.label_selector = "kp=kind", .resource_version = version});
@@ -103,6 +118,23 @@ BEHAVIOUR("api/event/each-group-watches-its-own-form") {
   t.ExpectEq(old_form["message"], "it happened", "message there");
   t.ExpectEq(new_form["apiVersion"], "events.k8s.io/v1", "the version that the other group shows");
   t.ExpectEq(new_form["note"], "it happened", "note there");
+}
+
+BEHAVIOUR("api/event/selected-by-what-it-is-about") {
+  t.MustCreate(client::kEvents, EventAbout(t, "one", "First"));
+  t.MustCreate(client::kEvents, EventAbout(t, "two", "Second"));
+  auto names = [&](const std::string& fields) {
+    return NamesOf(t.MustList(client::kEvents, {.label_selector = "kp=kind", .field_selector = fields}));
+  };
+  t.ExpectEq(names("involvedObject.name=a,involvedObject.kind=ConfigMap"), "one two", "by object");
+  t.ExpectEq(names("involvedObject.name=b"), "", "by another object");
+  t.ExpectEq(names("reason=Second,type=Normal"), "two", "by reason and type");
+}
+
+BEHAVIOUR("api/event/lives-where-its-object-does") {
+  Value event = EventAbout(t, "e", "Tested").With({"involvedObject", "namespace"}, "elsewhere");
+  ExpectCause(t, t.MustFail(t.Create(client::kEvents, event), 422, "Invalid"), "involvedObject.namespace");
+  t.ExpectError(t.Get(client::kEvents, "e"), 404, "NotFound");
 }
 
 }  // namespace kp::conformance

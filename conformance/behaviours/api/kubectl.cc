@@ -36,6 +36,19 @@ std::vector<Value> AwaitPods(Context& t, size_t count) {
 
 }  // namespace
 
+BEHAVIOUR("api/kubectl/label-marks-and-unmarks") {
+  t.MustCreate(kPods, IdlePod("p"));
+  const auto label = [&](const Value& value) {
+    const Value labels = Obj({{"metadata", Obj({{"labels", Obj({{"mark", value}})}})}});
+    return t.MustPatch(kPods, "p", PatchType::kMerge, labels);
+  };
+  const auto marked = [&] { return t.MustList(kPods, {.label_selector = "mark=set"}).size(); };
+  t.ExpectEq(label("set")["metadata"]["labels"]["mark"], "set", "the label");
+  t.ExpectEq(marked(), size_t{1}, "pods that the label selects");
+  t.Expect(!label(Value())["metadata"]["labels"].Has("mark"), "the label is gone");
+  t.ExpectEq(marked(), size_t{0}, "pods that the label selects afterwards");
+}
+
 BEHAVIOUR("api/kubectl/run-and-replace-a-pod") {
   t.KeepContainersAlive();
   Value pod = t.MustCreate(kPods, WithPolicy(Pod("p"), "Never"));

@@ -1,4 +1,4 @@
-// Lists: pages and versions.
+// Lists: pages, versions, selectors.
 #include <set>
 
 #include "conformance/behaviour.h"
@@ -9,6 +9,7 @@ namespace kp::conformance {
 
 using client::kConfigMaps;
 using client::kLeases;
+using client::kPods;
 using client::PatchType;
 
 namespace {
@@ -147,6 +148,57 @@ BEHAVIOUR("api/list/impossible-versions-are-refused") {
   ExpectCause(
       t, t.MustFail(t.List(kConfigMaps, {.resource_version = "0", .resource_version_match = "Exact"}), 422, "Invalid"),
       "resourceVersionMatch", "FieldValueForbidden");
+}
+
+BEHAVIOUR("api/selector/label-requirements") {
+  t.MustCreate(kConfigMaps, Labelled("a", Obj({{"env", "prod"}, {"tier", "web"}})));
+  t.MustCreate(kConfigMaps, Labelled("b", Obj({{"env", "prod"}})));
+  t.MustCreate(kConfigMaps, Labelled("c", Obj({{"env", "test"}, {"tier", "db"}})));
+  t.MustCreate(kConfigMaps, Labelled("d"));
+  struct Row {
+    const char* selector;
+    const char* names;
+  };
+  t.Cite("93131786c6 9c78bf8c33 a3f0cb44c9");
+  for (const Row& row : std::initializer_list<Row>{{"env=prod", "ab"},
+                                                   {"env==prod", "ab"},
+                                                   {"env!=prod", "cd"},
+                                                   {"env in (prod,test)", "abc"},
+                                                   {"env notin (prod)", "cd"},
+                                                   {"tier", "ac"},
+                                                   {"!tier", "bd"},
+                                                   {"env=prod,!tier", "b"},
+                                                   {"env=prod,env=test", ""}}) {
+    t.ExpectEq(Selected(t, kMine + "," + row.selector), row.names, row.selector);
+  }
+  t.EndCitation();
+  for (const char* wrong : {"env in prod", "=x", "a b", "env in (a", "kp=list,,"}) {
+    t.ExpectError(t.List(kConfigMaps, {.label_selector = wrong}), 400, "BadRequest");
+  }
+}
+
+BEHAVIOUR("api/selector/fields") {
+  t.MustCreate(kConfigMaps, Labelled("a"));
+  t.MustCreate(kConfigMaps, Labelled("b"));
+  auto names = [&](const std::string& fields) {
+    return NamesOf(t.MustList(kConfigMaps, {.label_selector = kMine, .field_selector = fields}));
+  };
+  t.ExpectEq(names("metadata.name=a"), "a", "metadata.name=a");
+  t.ExpectEq(names("metadata.name!=a"), "b", "metadata.name!=a");
+  t.ExpectEq(names("metadata.name=a,metadata.namespace=" + t.ns()), "a", "name and namespace");
+  t.ExpectEq(names("metadata.namespace=elsewhere"), "", "another namespace");
+  Value pod = Pod("p", Obj({{"kp", "list"}})).With({"spec", "nodeSelector"}, Obj({{"no", "node"}}));
+  t.MustCreate(kPods, pod);
+  auto pods = [&](const std::string& fields) { return NamesOf(t.MustList(kPods, {.field_selector = fields})); };
+  t.ExpectEq(pods("status.phase=Pending,spec.restartPolicy=Always,spec.nodeName="), "p", "fields of pods");
+  t.ExpectEq(pods("status.phase!=Pending"), "", "no other phase");
+}
+
+BEHAVIOUR("api/selector/unknown-field-is-400") {
+  t.MustCreate(kConfigMaps, ConfigMap("a", Obj({{"k", "v"}})));
+  t.ExpectError(t.List(kConfigMaps, {.field_selector = "data.k=v"}), 400, "BadRequest");
+  t.ExpectError(t.List(kPods, {.field_selector = "spec.containers=x"}), 400, "BadRequest");
+  t.ExpectError(t.List(kConfigMaps, {.field_selector = "metadata.name"}), 400, "BadRequest");
 }
 
 }  // namespace kp::conformance

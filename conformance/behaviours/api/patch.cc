@@ -1,6 +1,6 @@
 // The patch types.
 #include "conformance/behaviour.h"
-#include "conformance/behaviours/objects.h"
+#include "conformance/behaviours/exchange.h"
 #include "conformance/test_image.h"
 
 namespace kp::conformance {
@@ -53,6 +53,45 @@ BEHAVIOUR("api/patch/json-patch-applies-its-steps") {
   t.ExpectEq(t.MustGet(kConfigMaps, "a").At({"metadata", "labels", "a/b"}), "33", "the label whose key was escaped");
 }
 
+BEHAVIOUR("api/patch/failed-json-patch-test-changes-nothing") {
+  Value made = t.MustCreate(kConfigMaps, ConfigMap("a", Obj({{"k", "1"}})));
+  Value patch = Arr({Op("replace", "/data/k", "2"), Op("test", "/data/k", "1")});
+  t.ExpectError(t.Patch(kConfigMaps, "a", PatchType::kJson, patch), 422, "Invalid");
+  t.ExpectEq(t.MustGet(kConfigMaps, "a"), made, "the object after a failed test");
+  t.Step("a path that is not there");
+  t.ExpectError(t.Patch(kConfigMaps, "a", PatchType::kJson, Arr({Op("remove", "/data/none")})), 422, "Invalid");
+}
+
+BEHAVIOUR("api/patch/malformed-is-400") {
+  t.MustCreate(kConfigMaps, ConfigMap("a", Obj({{"k", "1"}})));
+  std::string path = PathTo(t, kConfigMaps, "a");
+  MustSend(t, "PATCH", path, 400, {.content_type = "application/json-patch+json", .body = R"({"op":"remove"})"});
+  MustSend(t, "PATCH", path, 400, {.content_type = "application/json-patch+json", .body = "[{"});
+  MustSend(t, "PATCH", path, 400, {.content_type = "application/merge-patch+json", .body = "{"});
+  MustSend(t, "PATCH", path, 400, {.content_type = "application/strategic-merge-patch+json", .body = "{\"data\":"});
+  t.ExpectEq(t.MustGet(kConfigMaps, "a")["data"], Obj({{"k", "1"}}), "data");
+}
+
+BEHAVIOUR("api/patch/cannot-change-the-type-of-an-object") {
+  t.MustCreate(kConfigMaps, ConfigMap("a"));
+  for (const auto& [field, own] : {std::pair("apiVersion", "v1"), std::pair("kind", "ConfigMap")}) {
+    const Value patch = Obj({{field, "Other"}});
+    t.ExpectError(t.Patch(kConfigMaps, "a", PatchType::kMerge, patch), 422, "Invalid");
+    t.ExpectError(t.Patch(kConfigMaps, "a", PatchType::kJson, Arr({Op("replace", std::string("/") + field, "Other")})),
+                  422, "Invalid");
+    t.ExpectEq(t.MustPatch(kConfigMaps, "a", PatchType::kStrategic, patch)[field], own, field);
+  }
+  t.ExpectEq(t.MustPatch(kConfigMaps, "a", PatchType::kMerge, Obj({{"kind", nullptr}}))["kind"], "ConfigMap", "kind");
+}
+
+BEHAVIOUR("api/patch/unknown-media-type-is-415") {
+  t.MustCreate(kConfigMaps, ConfigMap("a", Obj({{"k", "1"}})));
+  Exchange answer = MustSend(t, "PATCH", PathTo(t, kConfigMaps, "a"), 415,
+                             {.content_type = "application/json", .body = R"({"data":{"k":"2"}})"});
+  t.ExpectEq(answer.body["reason"], "UnsupportedMediaType", "the reason");
+  t.ExpectEq(t.MustGet(kConfigMaps, "a")["data"], Obj({{"k", "1"}}), "data");
+}
+
 BEHAVIOUR("api/patch/merge-removes-by-null-and-replaces-lists") {
   t.MustCreate(kReplicaSets, WithLabels(TwoContainers(), Obj({{"x", "1"}, {"y", "2"}})));
   Value labels = Obj({{"metadata", Obj({{"labels", Obj({{"x", nullptr}, {"z", "3"}})}})}});
@@ -91,6 +130,16 @@ BEHAVIOUR("api/patch/strategic-merges-lists-by-key") {
   const Value none = Arr({Obj({{"containerPort", 53}, {"$patch", "delete"}})});
   patched = t.MustPatch(kReplicaSets, "web", PatchType::kStrategic, OfContainers(Arr({container.With("ports", none)})));
   t.ExpectEq(patched.At({"spec", "template", "spec", "containers"})[0]["ports"], Arr({port(80, "TCP")}), "its ports");
+}
+
+BEHAVIOUR("api/patch/result-must-be-valid") {
+  Value made = t.MustCreate(kReplicaSets, TwoContainers());
+  Value negative = Obj({{"spec", Obj({{"replicas", -1}})}});
+  ExpectCause(t, t.MustFail(t.Patch(kReplicaSets, "web", PatchType::kMerge, negative), 422, "Invalid"), "spec.replicas",
+              "FieldValueInvalid");
+  Value selector = Obj({{"spec", Obj({{"selector", Obj({{"matchLabels", Obj({{"app", "x"}})}})}})}});
+  t.ExpectError(t.Patch(kReplicaSets, "web", PatchType::kMerge, selector), 422, "Invalid");
+  t.ExpectEq(t.MustGet(kReplicaSets, "web")["spec"], made["spec"], "the spec");
 }
 
 }  // namespace kp::conformance

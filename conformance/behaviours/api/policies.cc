@@ -178,6 +178,36 @@ BEHAVIOUR("api/policy/takes-parameters-of-custom-kinds") {
   t.MustCreate(kConfigMaps, Config("a", "5"));
 }
 
+BEHAVIOUR("api/policy/warns-of-fields-that-do-not-exist") {
+  const std::string name = t.UniqueName("policy");
+  const Value spec = PolicySpec(t, Arr({Rule("object.data.size != ''"), Rule("object.spec.replicas > 1")}));
+  t.Cite("9c2b402aa3");
+  t.MustCreate(kValidatingAdmissionPolicies, Object("ValidatingAdmissionPolicy", name, spec));
+  t.Cite("1f3a80df97 4c1417fb6e 657b79f52d db0dca7f74 e64011fc5a");
+  const Value checked = t.EventuallyObject(kValidatingAdmissionPolicies, name, "its types have been checked",
+                                           [](const Value& now) { return now["status"].Has("typeChecking"); });
+  t.ExpectEq(checked["status"]["observedGeneration"], 1, "observedGeneration");
+  t.Cite("1f3a80df97 64bff220f3 db0dca7f74 e64011fc5a");
+  const Value& warnings = checked["status"]["typeChecking"]["expressionWarnings"];
+  t.ExpectEq(warnings.size(), 1, "warnings");
+  t.Cite("1f3a80df97 3a2eaed55d 64bff220f3 db0dca7f74 e64011fc5a eb5268be70");
+  t.ExpectEq(warnings[0]["fieldRef"], "spec.validations[1].expression", "the expression");
+  t.Cite("e948ecb7e1");
+  const std::string text = warnings[0]["warning"].str();
+  t.Expect(text.starts_with("/v1, Kind=ConfigMap: ") && text.find("undefined field 'spec'") != std::string::npos,
+           "it names the kind and the field: " + text);
+}
+
+BEHAVIOUR("api/policy/checks-the-types-of-message-expressions") {
+  const std::string name = t.UniqueName("policy");
+  const Value spec = PolicySpec(t, Arr({Rule("true").With("messageExpression", "string(object.spec.replicas)")}));
+  t.MustCreate(kValidatingAdmissionPolicies, Object("ValidatingAdmissionPolicy", name, spec));
+  const Value checked = t.EventuallyObject(kValidatingAdmissionPolicies, name, "its types have been checked",
+                                           [](const Value& now) { return now["status"].Has("typeChecking"); });
+  t.ExpectEq(checked["status"]["typeChecking"]["expressionWarnings"][0]["fieldRef"],
+             "spec.validations[0].messageExpression", "the expression with a warning");
+}
+
 BEHAVIOUR("api/policy/warns-where-the-binding-says-so") {
   const std::string name =
       Bind(t, PolicySpec(t, Arr({Rule("object.data.size == '1'")})), Obj({{"validationActions", Arr({"Warn"})}}));
@@ -233,6 +263,21 @@ BEHAVIOUR("api/policy/asks-what-users-may-do") {
     t.Expect(refusal.message().find("for-those-who-may-delete-secrets") != std::string::npos, refusal.message());
   });
   t.MustCreate(kConfigMaps, Config("a", "1"));
+}
+
+BEHAVIOUR("api/policy/has-only-valid-expressions") {
+  const std::string name = t.UniqueName("policy");
+  const auto refused = [&](const Value& spec, std::string_view field) {
+    const auto answer = t.Create(kValidatingAdmissionPolicies, Object("ValidatingAdmissionPolicy", name, spec));
+    ExpectCause(t, t.MustFail(answer, 422, "Invalid"), field);
+  };
+  refused(PolicySpec(t, Arr({Rule("true"), Rule("object.size >")})), "spec.validations[1].expression");
+  refused(PolicySpec(t, Arr({Rule("'text'")})), "spec.validations[0].expression");
+  refused(PolicySpec(t, Arr({Rule("object.immutable")})), "spec.validations[0].expression");
+  refused(PolicySpec(t, Arr({Rule("variables.none == 1")})), "spec.validations[0].expression");
+  refused(PolicySpec(t, Arr({Rule("true")}))
+              .With("matchConditions", Arr({Obj({{"name", "a"}, {"expression", "unknown"}})})),
+          "spec.matchConditions[0].expression");
 }
 
 }  // namespace kp::conformance

@@ -108,6 +108,22 @@ BEHAVIOUR("api/policy/changes-objects") {
   t.ExpectEq(t.MustCreate(kConfigMaps, ConfigMap("b", other))["data"], other, "what the test of the patch spares");
 }
 
+BEHAVIOUR("api/policy/mutations-must-have-their-type") {
+  const auto create = [&](const Value& mutation) {
+    const Value policy = Named(t.UniqueName("change")).With("spec", SpecFor(t, "configmaps", Arr({mutation})));
+    return t.Create(kMutatingAdmissionPolicies, policy, {.dry_run = true});
+  };
+  t.Cite("5d354ec2bd");
+  for (const char* expression : {"[]", "[1]", "object.x", "[object.x]"})
+    t.ExpectInvalid(create(Patches(expression)), "spec.mutations[0].jsonPatch.expression", "must evaluate to");
+  t.EndCitation();
+  for (const char* expression : {"object.x", "{}", "Object.spec{}", "true ? Object{} : object"})
+    t.ExpectInvalid(create(Applies(expression)), "spec.mutations[0].applyConfiguration.expression", "must evaluate to");
+  for (const char* expression : {"object.x ? [JSONPatch{op: 'add'}] : []", "object.x ? [] : [JSONPatch{op: 'add'}]",
+                                 "object.x.map(a, JSONPatch{op: 'add'})", "[JSONPatch{op: 'add'}] + []"})
+    t.Must(create(Patches(expression)), expression);
+}
+
 BEHAVIOUR("api/policy/changes-objects-again") {
   const auto adds = [](const std::string& wanted, const std::string& added) {
     return Arr({Patches("'" + wanted + "' in object.data ? [JSONPatch{op: 'add', path: '/data/" + added +

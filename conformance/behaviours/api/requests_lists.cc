@@ -1,4 +1,4 @@
-// Watches whose options say more than which objects are wanted.
+// Lists and watches whose options say more than which objects are wanted.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
 #include "reference/base/strings.h"
@@ -6,6 +6,18 @@
 namespace kp::conformance {
 
 using client::kConfigMaps;
+
+BEHAVIOUR("api/list/of-one-name-is-whole") {
+  t.MustCreate(kConfigMaps, ConfigMap("a"));
+  t.MustCreate(kConfigMaps, ConfigMap("b"));
+  const auto list = [&](const std::string& selector) {
+    return MustSend(t, "GET", PathTo(t, kConfigMaps) + "?limit=1&fieldSelector=" + selector, 200).body;
+  };
+  const Value one = list("metadata.name%3Da");
+  t.ExpectEq(one["items"].size(), size_t{1}, "the objects of the name");
+  t.Expect(one["metadata"]["continue"].empty(), "no further page: " + one["metadata"]["continue"].str());
+  t.Expect(!list("metadata.name!%3Dx")["metadata"]["continue"].empty(), "a page of a list that may have more");
+}
 
 BEHAVIOUR("api/watch/from-a-version-to-come-ends-with-an-error") {
   const Value made = t.MustCreate(kConfigMaps, ConfigMap("a"));

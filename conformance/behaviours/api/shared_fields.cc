@@ -1,7 +1,7 @@
 // Objects with several writers: server-side apply for each type of field, and the subresources of custom resources.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/api/custom.h"
-#include "conformance/behaviours/objects.h"
+#include "conformance/behaviours/exchange.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::conformance {
@@ -111,6 +111,24 @@ BEHAVIOUR("api/apply/items-have-their-own-managers") {
                    {"bob", "[{k: 1, b: 2}, {k: 1, l: 1}]", "[{k: 1, l: 0, a: 1, b: 2}, {k: 1, l: 1}]"},
                    {"ann", "", "[{k: 1, l: 0, b: 2}, {k: 1, l: 1}]"},
                    {"bob", "[{k: 1, l: 1}]", "[{k: 1, l: 1}]"}});
+}
+
+BEHAVIOUR("api/apply/reports-all-conflicts-and-forgets-removed-fields") {
+  t.Must(ApplyData(t, "ann", "{a: old, b: old}"), "apply");
+  const auto patch = [&](std::string_view data) {
+    t.Must(t.Patch(kConfigMaps, "a", PatchType::kMerge, Obj({{"data", Parsed(data)}}), "", {.field_manager = "bob"}),
+           "patch");
+  };
+  patch("{c: old}");
+  patch("{d: old}");
+  const api::ApiStatus conflict =
+      t.MustFail(ApplyData(t, "bob", "{a: new, b: new, c: new, d: new, e: new}"), 409, "Conflict", "4 conflicts");
+  t.Cite("b66ecdbc6f");
+  for (const char* field : {".data.a", ".data.b", ".data.c", ".data.d"}) ExpectCause(t, conflict, field);
+  t.EndCitation();
+  patch("{a: null, c: null}");
+  t.ExpectEq(t.Must(ApplyData(t, "eve", "{a: new, c: new}"), "apply the removed keys")["data"],
+             Parsed("{a: new, b: old, c: new, d: old}"), "data");
 }
 
 BEHAVIOUR("api/apply/takes-over-from-client-side-apply") {

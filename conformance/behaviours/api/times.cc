@@ -6,6 +6,8 @@
 
 namespace kp::conformance {
 
+using client::kLeases;
+
 namespace {
 
 constexpr char kJson[] = "application/json";
@@ -47,6 +49,18 @@ BEHAVIOUR("api/forms/times-of-all-years-survive-each-encoding") {
       }
       t.EndCitation();
     }
+  }
+}
+
+BEHAVIOUR("api/forms/times-of-all-years-are-returned-in-utc") {
+  for (const auto& [sent, stored] : {std::pair("2025-01-01T01:00:00", "2024-12-31T23:00:00"),
+                                     {"1000-01-01T01:00:00", "0999-12-31T23:00:00"},
+                                     {"3000-01-01T01:00:00", "2999-12-31T23:00:00"}}) {
+    const Value lease = Named("a").With({"spec", "acquireTime"}, sent + std::string(".000007+02:00"));
+    const Value made = t.Must(t.Create(kLeases, lease, {.dry_run = true}), "create a Lease");
+    t.Cite("0d9e2e250e");
+    t.ExpectEq(made["spec"]["acquireTime"], stored + std::string(".000007Z"), "acquireTime");
+    t.EndCitation();
   }
 }
 

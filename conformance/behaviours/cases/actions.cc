@@ -44,13 +44,6 @@ Value WithTestImage(const Value& value) {
   return result;
 }
 
-// Returns `base` after the changes of the step's `with`.
-Value WithChanges(Value base, const Value& step) {
-  const Value changes = step["with"].is_array() ? step["with"] : Arr({step["with"]});
-  for (const Value& change : changes.items()) base = Changed(base, change);
-  return WithTestImage(base);
-}
-
 const api::Kind* BuiltinKind(std::string_view name, std::string_view api_version) {
   const api::Kind* found = nullptr;
   for (const api::Kind* kind : api::BuiltinRegistry().kinds()) {
@@ -99,11 +92,7 @@ Actions::~Actions() {
 Context::ApiResult Actions::Do(const Value& step) {
   const std::string_view verb = VerbOf(step);
   const std::string argument = step[verb].str();
-  if (verb == "request") {
-    const bool builds_body = step.Has("from") && !step.Has("body");
-    const Value body = builds_body ? WithChanges(step["from"], step) : WithTestImage(step["body"]);
-    return requests_.Send(argument, step.With("body", body));
-  }
+  if (verb == "request") return requests_.Send(argument, step.With("body", WithTestImage(step["body"])));
   if (verb == "server" || verb == "plugin" || verb == "registry") {
     const auto start = verb == "server" ? StartServer : verb == "plugin" ? StartPlugin : StartRegistry;
     peers_.push_back(start(t_, variables_, own_, step));
@@ -159,7 +148,9 @@ Value Actions::ObjectFor(const Target& target, const Value& step, const Value& b
     object = object.With("apiVersion", target.ref.resource.GroupVersion()).With("kind", target.kind);
     if (!target.ref.name.empty()) object = object.With({"metadata", "name"}, target.ref.name);
   }
-  return WithChanges(object, step);
+  const Value changes = step["with"].is_array() ? step["with"] : Arr({step["with"]});
+  for (const Value& change : changes.items()) object = Changed(object, change);
+  return WithTestImage(object);
 }
 
 Context::ApiResult Actions::Create(const Target& target, const Value& step) {
@@ -169,7 +160,7 @@ Context::ApiResult Actions::Create(const Target& target, const Value& step) {
   if (!sample.ok()) t_.Fail(sample.status().message());
   const Value object = ObjectFor(target, step, step.Has("from") ? step["from"] : *sample);
   const bool is_stored = !step["dry"].AsBool() && !target.kind.ends_with("Review");
-  const bool is_own = ref.resource.namespaced ? ref.ns.starts_with(own_) || ref.ns == t_.ns()
+  const bool is_own = ref.resource.namespaced ? ref.ns == t_.ns() || ref.ns.starts_with(own_)
                                               : api::ToJson(object["metadata"]).find(own_) != std::string::npos;
   if (is_stored && !is_own && IsRemote(t_) && !t_.cluster().Has("disruption"))
     t_.NotApplicable("would create a " + target.kind + " without the run's mark; --allow-disruptive allows it");
@@ -225,8 +216,7 @@ Context::ApiResult Actions::Patch(const Target& target, const Value& step) {
   client::WriteOptions options = OptionsOf(step);
   if (type != "apply") {
     const client::PatchType other = step["body"].is_array() ? kJson : type == "strategic" ? kStrategic : kMerge;
-    const Value body = step.Has("body") ? WithTestImage(step["body"]) : WithChanges(Value(), step);
-    return t_.PatchAt(target.ref, other, body, options);
+    return t_.PatchAt(target.ref, other, WithTestImage(step["body"]), options);
   }
   if (options.field_manager.empty()) options.field_manager = "test";
   const Target whole{{target.ref.resource, target.ref.ns, target.ref.name, ""}, target.kind};

@@ -5,7 +5,6 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/cases/actions.h"
 #include "conformance/behaviours/objects.h"
-#include "conformance/behaviours/validation/rules.h"
 #include "conformance/case_schema.h"
 #include "conformance/cases.h"
 #include "conformance/guest/obstacles.h"
@@ -85,7 +84,7 @@ class CaseRun {
       if (failures_.empty()) throw;
       if (end.kind == TestEnd::Kind::kFailed) Note(end.message);
     }
-    if (failures_.empty() && has_skipped_citation_ && !has_cited_ && IsCase(t_.id()))
+    if (failures_.empty() && has_skipped_citation_ && !has_cited_)
       t_.NotApplicable("none of its documented checks applies to this cluster");
     if (failures_.empty()) return;
     t_.Cite(failed_statements_);
@@ -143,11 +142,8 @@ class CaseRun {
     }
     for (const auto& [name, value] : step["let"].members())
       variables_.Set(std::string(name.text()), Must(variables_.Filled(value)));
-    const auto run = [&] {
-      if (!IsGroup(step)) return RunStep(step);
-      for (const Value& inner : StepsWithin(step)) RunEach(inner);
-    };
-    step.Has("once") ? t_.Once(run) : run();
+    if (!step.Has("steps")) return RunStep(step);
+    for (const Value& inner : StepsWithin(step)) RunEach(inner);
   }
 
   void RunStep(const Value& written) {
@@ -216,18 +212,8 @@ class CaseRun {
     }
   }
 
-  // Returns what is wrong with the response to a step that has `valid` or `cause`, or "".
-  std::string TryValidation(const Value& step) {
-    if (step.Has("create") && step["dry"].AsBool()) t_.LeaveAlone(PodAspect::kNamespaceLevel);
-    const auto send = [&] { return Act(step); };
-    if (step.Has("valid")) return CheckAccepted(t_, send);
-    const std::string reason = step["cause"] == Value("*") ? "" : "FieldValue" + step["cause"].str();
-    return CheckRefused(t_, send, step["invalid"].AsString(), reason);
-  }
-
   // Returns what is wrong, or "".
   std::string Try(const Value& step, const Value& has) {
-    if (step.Has("valid") || step.Has("cause")) return TryValidation(step);
     const Context::ApiResult result = step.Has("invalid") ? Validate(step) : Act(step);
     if (std::string wrong = WrongOutcome(step, result); !wrong.empty()) return wrong;
     const Value self = result.ok() ? WithOwnPhase(*result) : result.error().ToValue();
@@ -238,11 +224,6 @@ class CaseRun {
     for (const std::string& error : ExpectationTypeErrors(has.is_null() ? step : step.With("has", *parts)))
       Must(Status(Code::kInvalidArgument, error));
     if (std::string missing = MissingPart(self, *parts); !missing.empty()) return missing;
-    for (const auto& [path, words] : step["says"].members()) {
-      const std::string text = ValueAt(self, path.text()).str();
-      if (!t_.Says(text, words.AsString()))
-        return std::string(path.text()) + " is " + Quote(text) + ", but must contain " + Quote(words.AsString());
-    }
     const Value& expect = step["expect"];
     const Value conditions = expect.is_string() ? Arr({expect}) : expect;
     for (const Value& condition : conditions.items()) {

@@ -1,6 +1,5 @@
 #include "conformance/behaviours/cases/variables.h"
 
-#include <cctype>
 #include <span>
 #include <vector>
 
@@ -23,17 +22,6 @@ size_t ClosingBrace(std::string_view text, size_t open) {
     if (depth == 0) return at;
   }
   return std::string_view::npos;
-}
-
-// Reading a variable can have an effect: `ns` creates the namespace, which "versions" in an expression must not do.
-bool Mentions(std::string_view cel, std::string_view name) {
-  const auto is_letter = [&](size_t at) {
-    return at < cel.size() && std::isalpha(static_cast<unsigned char>(cel[at])) != 0;
-  };
-  for (size_t at = cel.find(name); at != std::string_view::npos; at = cel.find(name, at + 1)) {
-    if ((at == 0 || !is_letter(at - 1)) && !is_letter(at + name.size())) return true;
-  }
-  return false;
 }
 
 // In a list, a segment is an index or the name of an item, because admission may add items at any place. Returns the
@@ -84,7 +72,7 @@ Result<Value> Variables::Evaluate(std::string_view cel) const {
   cel::Variables variables;
   std::vector<Value> held;
   for (const auto& [name, read] : values_) {
-    if (!Mentions(cel, name)) continue;
+    if (cel.find(name) == std::string_view::npos) continue;
     environment.variables.emplace(name, cel::Type::Parse("dyn"));
     variables.emplace(name, cel::Value::FromJson(held.emplace_back(read())));
   }
@@ -134,17 +122,13 @@ Value Changed(const Value& object, const Value& changes) {
   return changed;
 }
 
-Value ValueAt(Value object, std::string_view path) {
-  for (const std::string_view segment : Split(path, '.')) {
-    const size_t index = IndexIn(object, segment);
-    object = !object.is_array() ? Value(object[segment]) : index < object.size() ? Value(object[index]) : Value();
-  }
-  return object;
-}
-
 std::string MissingPart(const Value& object, const Value& parts) {
   for (const auto& [path, expected] : parts.members()) {
-    const Value actual = ValueAt(object, path.text());
+    Value actual = object;
+    for (const std::string_view segment : Split(path.text(), '.')) {
+      const size_t index = IndexIn(actual, segment);
+      actual = !actual.is_array() ? Value(actual[segment]) : index < actual.size() ? Value(actual[index]) : Value();
+    }
     if (std::string found = Difference(actual, expected, std::string(path.text())); !found.empty()) return found;
   }
   return "";

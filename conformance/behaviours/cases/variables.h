@@ -34,7 +34,5 @@ Value Changed(const Value& object, const Value& changes);
 // The keys of `parts` are paths, too. Returns the first difference, or "". A map may have further keys, and null stands
 // for a missing value.
 std::string MissingPart(const Value& object, const Value& parts);
-// Returns the value at a path that is written as in `with`, or null if there is none.
-Value ValueAt(Value object, std::string_view path);
 
 }  // namespace kp::conformance::cases

@@ -63,6 +63,15 @@ BEHAVIOUR("config/limits/give-containers-what-they-do-not-say") {
              "an annotation lists the added values");
 }
 
+BEHAVIOUR("config/limits/follow-from-each-other") {
+  const Value rules = Obj({{"max", Obj({{"cpu", "2"}})}, {"default", Obj({{"memory", "1Gi"}})}});
+  const Value limits = ForContainers(rules.With("min", Obj({{"ephemeral-storage", "1Gi"}})));
+  const Value item = t.MustCreate(kLimitRanges, Range("sizes", limits))["spec"]["limits"][0];
+  t.ExpectEq(item["default"], Obj({{"cpu", "2"}, {"memory", "1Gi"}}), "the default limits");
+  t.ExpectEq(item["defaultRequest"], Obj({{"cpu", "2"}, {"memory", "1Gi"}, {"ephemeral-storage", "1Gi"}}),
+             "the default requests");
+}
+
 BEHAVIOUR("config/limits/refuse-what-is-too-small-or-too-large") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kResources);
@@ -167,6 +176,24 @@ BEHAVIOUR("config/limits/a-default-may-contradict-a-request") {
   t.Cite("8b27da02e0 df41ca8994");
   ExpectCause(t, t.MustFail(t.Create(kPods, pod), 422, "Invalid"), "spec.containers[0].resources.requests",
               "FieldValueInvalid");
+}
+
+BEHAVIOUR("config/limits/must-make-sense") {
+  const auto refused = [&](const Value& item, const std::string& field, std::string_view reason = "FieldValueInvalid") {
+    const auto answer = t.Create(kLimitRanges, Range("a", Arr({item})));
+    ExpectCause(t, t.MustFail(answer, 422, "Invalid"), "spec.limits[0]." + field, reason);
+  };
+  const Value container = Obj({{"type", "Container"}});
+  const Value one = Obj({{"cpu", "1"}});
+  const Value two = Obj({{"cpu", "2"}});
+  refused(container.With("min", two).With("max", one), "min[cpu]");
+  refused(container.With("defaultRequest", two).With("default", one), "defaultRequest[cpu]");
+  refused(container.With("default", two).With("max", one), "default[cpu]");
+  refused(container.With("maxLimitRequestRatio", Obj({{"cpu", "500m"}})), "maxLimitRequestRatio[cpu]");
+  refused(container.With("max", Obj({{"cpus", "1"}})), "max[cpus]");
+  refused(Obj({{"type", "Pot"}, {"max", one}}), "type");
+  refused(Obj({{"type", "Pod"}, {"default", one}}), "default", "FieldValueForbidden");
+  refused(Obj({{"type", "PersistentVolumeClaim"}}), "limits", "FieldValueRequired");
 }
 
 BEHAVIOUR("config/limits/combine-the-defaults-of-several-ranges") {

@@ -225,6 +225,19 @@ BEHAVIOUR("config/quota/is-asked-when-objects-grow") {
   t.MustPatch(kServices, "a", PatchType::kMerge, Obj({{"metadata", Obj({{"labels", Obj({{"x", "y"}})}})}}));
 }
 
+BEHAVIOUR("config/quota/limits-what-there-is") {
+  const auto with = [](const char* limit, const char* amount) {
+    return Named("a").With({"spec", "hard"}, Obj({{limit, amount}}));
+  };
+  ExpectCause(t, t.MustFail(t.Create(kResourceQuotas, with("podz", "1")), 422, "Invalid"), "spec.hard[podz]",
+              "FieldValueInvalid");
+  ExpectCause(t, t.MustFail(t.Create(kResourceQuotas, with("pods", "-1")), 422, "Invalid"), "spec.hard[pods]",
+              "FieldValueInvalid");
+  ExpectCause(t, t.MustFail(t.Create(kResourceQuotas, with("pods", "500m")), 422, "Invalid"), "spec.hard[pods]",
+              "FieldValueInvalid");
+  t.MustCreate(kResourceQuotas, with("requests.example.com/gpu", "1"));
+}
+
 BEHAVIOUR("apps/replicaset/says-why-it-has-no-pods") {
   LimitUse(t, "few", Obj({{"pods", "1"}}));
   const Value set = t.MustCreate(client::kReplicaSets, ReplicaSet("a", 2, Obj({{"app", "a"}})));

@@ -1,4 +1,4 @@
-// Where the values of Secrets go, and where they do not.
+// Where the values of Secrets do not go.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/pods/pods.h"
@@ -11,21 +11,6 @@ using client::kEvents;
 using client::kPods;
 using client::kSecrets;
 using client::PatchType;
-
-BEHAVIOUR("config/secret/string-data-is-merged-and-never-read") {
-  Value secret =
-      Named("a").With("data", Obj({{"one", "MQ=="}, {"two", "Mg=="}})).With("stringData", Obj({{"two", "zwei"}}));
-  t.Cite("0fcde98e38 8d7a9642a4 9cf5911dc4 b3b9894d30");
-  Value made = t.MustCreate(kSecrets, secret);
-  t.ExpectEq(made["data"], Obj({{"one", "MQ=="}, {"two", "endlaQ=="}}), "data: stringData overrides it");
-  t.Cite("3e2e2e6b28 ee8ab40a85");
-  t.Expect(!made.Has("stringData"), "stringData is not in the answer");
-  t.Expect(!t.MustGet(kSecrets, "a").Has("stringData"), "nor in the stored object");
-  t.Cite("51d6edbf28 91ecf5063d 9c7ffec341 9cf5911dc4");
-  Value patch = Obj({{"stringData", Obj({{"three", "3"}})}});
-  t.ExpectEq(t.MustPatch(kSecrets, "a", PatchType::kMerge, patch)["data"],
-             Obj({{"one", "MQ=="}, {"two", "endlaQ=="}, {"three", "Mw=="}}), "data after a patch of stringData");
-}
 
 BEHAVIOUR("config/secret/values-stay-where-they-are") {
   t.KeepContainersAlive();

@@ -56,4 +56,14 @@ BEHAVIOUR("validation/feature-gates/disabled-fields-are-dropped") {
   if (!has_checked) t.NotApplicable("the metrics of the API server show none of these feature gates as disabled");
 }
 
+BEHAVIOUR("validation/endpointslices/deprecated-topology-is-ignored") {
+  const Value endpoints = Json(R"([{"addresses": ["192.0.2.1"], "deprecatedTopology": {"a": "b"}}])");
+  const Value slice =
+      t.MustCreate(client::kEndpointSlices, Named("a").With("addressType", "IPv4").With("endpoints", endpoints));
+  t.ExpectEq(slice["endpoints"][0]["deprecatedTopology"], Value(), "deprecatedTopology of a new EndpointSlice");
+  const Value patched =
+      t.MustPatch(client::kEndpointSlices, "a", client::PatchType::kMerge, Obj({{"endpoints", endpoints}}));
+  t.ExpectEq(patched["endpoints"][0]["deprecatedTopology"], Value(), "deprecatedTopology after a patch");
+}
+
 }  // namespace kp::conformance

@@ -18,7 +18,10 @@ std::string In(std::string_view text, std::string_view part);
 
 inline constexpr std::string_view kDuplicate = "FieldValueDuplicate";
 inline constexpr std::string_view kForbidden = "FieldValueForbidden";
+inline constexpr std::string_view kNotFound = "FieldValueNotFound";
 inline constexpr std::string_view kNotSupported = "FieldValueNotSupported";
 inline constexpr std::string_view kRequired = "FieldValueRequired";
+inline constexpr std::string_view kTooLong = "FieldValueTooLong";
+inline constexpr std::string_view kTooMany = "FieldValueTooMany";
 
 }  // namespace kp::conformance

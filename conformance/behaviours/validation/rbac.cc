@@ -5,9 +5,13 @@
 namespace kp::conformance {
 
 using client::kClusterRoleBindings;
+using client::kClusterRoles;
 using client::kRoleBindings;
+using client::kRoles;
 
 namespace {
+
+Value RoleWith(std::string_view rule) { return Named("a").With("rules", Json(In("[{%}]", rule))); }
 
 Value Binding(std::string_view role, std::string_view subject) {
   return Named("a")
@@ -18,6 +22,26 @@ Value Binding(std::string_view role, std::string_view subject) {
 constexpr std::string_view kView = R"("kind": "ClusterRole", "name": "view")";
 
 }  // namespace
+
+BEHAVIOUR("validation/rbac/rules") {
+  const std::string first = "rules[0]";
+  const std::string_view paths = R"("verbs": ["get"], "nonResourceURLs": ["/healthz"])";
+  ExpectAccepted(
+      t, kClusterRoles,
+      {{"paths", RoleWith(paths)},
+       {"roles that are gathered",
+        Named("a").With("aggregationRule", Json(R"({"clusterRoleSelectors": [{"matchLabels": {"a": "b"}}]})"))}});
+  ExpectRefused(t, kClusterRoles,
+                {{"nothing that is gathered", Named("a").With("aggregationRule", Value::EmptyObject()),
+                  "aggregationRule.clusterRoleSelectors", kRequired},
+                 {"paths and resources", RoleWith(std::string(paths) + R"(, "apiGroups": [""], "resources": ["pods"])"),
+                  first + ".nonResourceURLs"}});
+  ExpectRefused(t, kRoles,
+                {{"paths of a namespace", RoleWith(paths), first + ".nonResourceURLs"},
+                 {"no verb", RoleWith(R"("apiGroups": [""], "resources": ["pods"])"), first + ".verbs", kRequired},
+                 {"no group", RoleWith(R"("verbs": ["get"], "resources": ["pods"])"), first + ".apiGroups", kRequired},
+                 {"no resource", RoleWith(R"("verbs": ["get"], "apiGroups": [""])"), first + ".resources", kRequired}});
+}
 
 BEHAVIOUR("validation/rbac/bindings") {
   const auto to = [](std::string_view subject) { return Binding(kView, subject); };
@@ -53,6 +77,18 @@ BEHAVIOUR("validation/rbac/bindings") {
   t.MustCreate(kRoleBindings, to(account));
   ExpectRefused(t, Changed{kRoleBindings, "a"},
                 {{"another role", Json(R"({"roleRef": {"name": "edit"}})"), "roleRef"}});
+}
+
+BEHAVIOUR("validation/rbac/accounts-without-namespace-are-the-bindings-own") {
+  t.MustCreate(kRoleBindings, Binding(kView, R"("kind": "ServiceAccount", "name": "robot")"));
+  const auto may_read_pods = [&](const std::string& ns) {
+    const Value what = Obj({{"verb", "get"}, {"resource", "pods"}, {"namespace", t.ns()}});
+    const Value who = "system:serviceaccount:" + ns + ":robot";
+    const Value review = Obj({{"spec", Obj({{"user", who}, {"resourceAttributes", what}})}});
+    return t.Must(t.Create(kSubjectReviews, review), "a question")["status"]["allowed"].AsBool();
+  };
+  t.Eventually("the account beside the binding has the role", [&] { return may_read_pods(t.ns()); });
+  t.Expect(!may_read_pods("default"), "one of that name elsewhere has not");
 }
 
 }  // namespace kp::conformance

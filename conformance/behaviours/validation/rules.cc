@@ -16,16 +16,20 @@
 namespace kp::conformance {
 namespace {
 
-// What is wrong with the refusal of a bad object; empty when nothing is.
-std::string Complaint(const api::ApiStatus& status, std::string_view fields, std::string_view reason) {
-  const bool named = std::ranges::any_of(status.causes(), [&](const api::FieldCause& cause) {
+// What is wrong with the answer to a bad object; empty when nothing is.
+std::string Complaint(const Context::ApiResult& answer, const BadObject& bad) {
+  if (answer.ok()) return "accepted";
+  const api::ApiStatus& status = answer.error();
+  const std::vector<api::FieldCause>& causes = status.causes();
+  const std::vector<std::string_view> fields = Split(bad.field, '|');
+  const bool named = std::any_of(causes.begin(), causes.end(), [&](const api::FieldCause& cause) {
     const auto is_named = [&](std::string_view field) {
       return cause.field == field || cause.field == FieldAfterInjection(field);
     };
-    return std::ranges::any_of(Split(fields, '|'), is_named) && (reason.empty() || cause.reason == reason);
+    return std::ranges::any_of(fields, is_named) && (bad.reason.empty() || cause.reason == bad.reason);
   });
-  if (status.code() == 422 && status.reason() == "Invalid" && named) return {};
-  return "expected 422 with a cause " + std::string(reason) + " of " + std::string(fields) + ", got " +
+  if (status.code() == 422 && named) return {};
+  return "expected 422 with a cause " + std::string(bad.reason) + " of " + std::string(bad.field) + ", got " +
          api::ToJson(status.ToValue());
 }
 
@@ -67,8 +71,13 @@ void ExpectAllAccepted(Context& t, const std::vector<GoodObject>& objects, Send&
   std::string complaints;
   for (const GoodObject& good : objects) {
     if (!IsSince(t, good.since)) continue;
-    const std::string complaint = CheckAccepted(t, [&] { return send(good.object); });
-    if (!complaint.empty()) complaints += "\n  " + std::string(good.what) + ": " + complaint;
+    try {
+      const Context::ApiResult answer = send(good.object);
+      if (!answer.ok()) complaints += "\n  " + std::string(good.what) + ": refused: " + answer.error().ToString();
+    } catch (const TestEnd& end) {
+      if (!IsRejectionAfterValidation(t, end)) throw;
+      t.Step("the object is valid, but " + end.message);
+    }
   }
   FailWith(t, complaints.empty() ? "" : "must be accepted:" + complaints);
 }
@@ -78,8 +87,18 @@ void ExpectAllRefused(Context& t, const std::vector<BadObject>& objects, Send&& 
   std::string complaints;
   for (const BadObject& bad : objects) {
     if (!IsSince(t, bad.since)) continue;
-    const auto send_bad = [&] { return send(bad.object); };
-    const std::string complaint = CheckRefused(t, send_bad, bad.field, bad.reason);
+    std::string complaint = "accepted";
+    try {
+      const Context::ApiResult answer = send(bad.object);
+      if (answer.ok() && WasReplaced(t, bad.field)) {
+        t.Step("left out, because admission replaces the value: " + std::string(bad.what));
+        continue;
+      }
+      complaint = Complaint(answer, bad);
+    } catch (const TestEnd& end) {
+      if (!IsRejectionAfterValidation(t, end)) throw;
+      t.Step("validation has accepted the object, but " + end.message);
+    }
     if (!complaint.empty()) complaints += "\n  " + std::string(bad.what) + ": " + complaint;
   }
   FailWith(t, complaints.empty() ? "" : "must be refused:" + complaints);
@@ -101,38 +120,14 @@ auto Change(Context& t, const Changed& changed) {
 
 bool IsSince(Context& t, int64_t minor) { return ServedRelease(t.cluster().ServerIdentity()).value_or(minor) >= minor; }
 
-std::string CheckAccepted(Context& t, FunctionRef<Context::ApiResult()> send) {
-  try {
-    const size_t earlier = t.creations().size();
-    const Context::ApiResult answer = send();
-    if (answer.ok()) return "";
-    if (!IsRemote(t) || t.creations().size() == earlier || !ExceedsDefaultLimit(t.creations().back()))
-      return "refused: " + answer.error().ToString();
-    t.Step("left out, because the default limit of a LimitRange is too low: " + answer.error().message());
-  } catch (const TestEnd& end) {
-    if (!IsRejectionAfterValidation(t, end)) throw;
-    t.Step("the object is valid, but " + end.message);
-  }
-  return "";
-}
-
-std::string CheckRefused(Context& t, FunctionRef<Context::ApiResult()> send, std::string_view field,
-                         std::string_view reason) {
-  try {
-    const Context::ApiResult answer = send();
-    if (!answer.ok()) return Complaint(answer.error(), field, reason);
-    if (!WasReplaced(t, field)) return "accepted";
-    t.Step("left out, because admission replaces the value of " + std::string(field));
-    return "";
-  } catch (const TestEnd& end) {
-    if (!IsRejectionAfterValidation(t, end)) throw;
-    t.Step("validation has accepted the object, but " + end.message);
-    return "accepted";
-  }
-}
-
 void ExpectAccepted(Context& t, const client::Resource& resource, const std::vector<GoodObject>& objects) {
-  ExpectAllAccepted(t, objects, DryCreation(t, resource));
+  const auto create = DryCreation(t, resource);
+  ExpectAllAccepted(t, objects, [&](const Value& object) -> Context::ApiResult {
+    const Context::ApiResult answer = create(object);
+    if (!IsRemote(t) || t.creations().empty() || !ExceedsDefaultLimit(t.creations().back())) return answer;
+    t.Step("left out, because the default limit of a LimitRange is too low: " + answer.error().message());
+    return object;
+  });
 }
 
 void ExpectRefused(Context& t, const client::Resource& resource, const std::vector<BadObject>& objects) {
@@ -145,6 +140,17 @@ std::string WarningsOf(Context& t, const client::Resource& resource, const Value
   std::string text;
   for (std::string_view warning : answer.headers.All("warning")) text += std::string(warning) + "\n";
   return text;
+}
+
+void ExpectWarnings(Context& t, const client::Resource& resource, const std::vector<OddObject>& objects) {
+  std::string missing;
+  for (const OddObject& odd : objects) {
+    if (!IsSince(t, odd.since)) continue;
+    const std::string said = WarningsOf(t, resource, odd.object);
+    if (t.Says(said, odd.warning)) continue;
+    missing += "\n  " + std::string(odd.warning) + ", only: " + said;
+  }
+  FailWith(t, missing.empty() ? "" : "must be warned of:" + missing);
 }
 
 void ExpectAccepted(Context& t, const Changed& changed, const std::vector<GoodObject>& patches) {

@@ -1,7 +1,6 @@
 // Rules about what an object may hold, as tables. Objects are sent as dry runs: no pod starts, nothing stays.
-// Prefer a case with `accepts` and `rejects` (conformance/cases/README.md) if the table needs no logic.
 //
-//   BEHAVIOUR("validation/pods/example") {
+//   BEHAVIOUR("validation/pods/tolerations") {
 //     const auto pod = [](Value toleration) { return Pod("a").With({"spec", "tolerations"}, Arr({toleration})); };
 //     ExpectAccepted(t, kPods, {{"a key with Exists", pod(Obj({{"key", "a"}, {"operator", "Exists"}}))}});
 //     ExpectRefused(t, kPods, {
@@ -22,15 +21,6 @@ namespace kp::conformance {
 
 // False where the cluster says that it is of a release before 1.<minor>.
 bool IsSince(Context& t, int64_t minor);
-
-// Calls `send`, which writes a valid object, and returns what is wrong with the response, or "". A user's cluster may
-// reject the object by a policy that applies after validation.
-std::string CheckAccepted(Context& t, FunctionRef<Context::ApiResult()> send);
-// Calls `send`, which writes an invalid object, and returns what is wrong with the response, or "". The response must
-// be a 422 with a cause that has exactly this field ("a|b" where releases differ) and this reason ("" is any), unless
-// the admission of a user's cluster has replaced the invalid value.
-std::string CheckRefused(Context& t, FunctionRef<Context::ApiResult()> send, std::string_view field,
-                         std::string_view reason);
 
 struct GoodObject {
   std::string_view what;
@@ -54,6 +44,14 @@ void ExpectRefused(Context& t, const client::Resource& resource, const std::vect
 
 // What the answer to the creation of an object warns of, line by line. It is a dry run, too.
 std::string WarningsOf(Context& t, const client::Resource& resource, const Value& object);
+// Objects of which nothing is wrong, and with which something is hardly meant so. All whose answer has no such warning
+// are named.
+struct OddObject {
+  Value object;
+  std::string_view warning;  // a part of it
+  int64_t since = 0;
+};
+void ExpectWarnings(Context& t, const client::Resource& resource, const std::vector<OddObject>& objects);
 
 // As above, of changes to an object that is there. `object` is a merge patch, or a JSON patch where it is a list.
 struct Changed {
