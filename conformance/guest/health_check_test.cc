@@ -142,7 +142,8 @@ TEST_F(QuickHealthTest, NamesTheEleventhNodeWithinAMinuteAndStartsNoTest) {
   EXPECT_THAT(Check().outages, ElementsAre(IsOutage("kubelet", "on node-9: ")));
   EXPECT_LT(cluster_.env().Now() - began, 1min);
   const Entry entry{.id = "api/a/b"};
-  guest_.Begin({{0, &entry}}, {&entry});
+  guest_.Begin({&entry}, {&entry}, {});
+  guest_.Add({{0, &entry}});
   EXPECT_FALSE(guest_.Poll());
 }
 
