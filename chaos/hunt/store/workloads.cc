@@ -16,9 +16,11 @@ constexpr Duration kCatchUp = 1s;  // for watchers, when all is well again
 
 // Of processes and links; and of the power, where the host can cut it.
 std::vector<Choice> MostFaults(fixtures::FaultPort& port) {
-  std::vector<Choice> choices = {
-      {FaultKind::kKill},  {FaultKind::kPause}, {FaultKind::kPartition}, {FaultKind::kPartition, /*one_way=*/true},
-      {FaultKind::kDelay}, {FaultKind::kLoss},  {FaultKind::kReset}};
+  std::vector<Choice> choices = ChoicesOf(port);
+  // Failing disks and wrong clocks are not a part of this recipe.
+  std::erase_if(choices, [](const Choice& choice) {
+    return InfoOf(choice.kind, Scope::kProcess).Has(fixtures::kOnDisk) || choice.kind == FaultKind::kClockSkew;
+  });
   if (port.Can({FaultKind::kPowerCut}).ok()) choices.push_back({FaultKind::kPowerCut});
   return choices;
 }
