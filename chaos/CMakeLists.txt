@@ -14,6 +14,7 @@ kp_embed(chaos/hunt/kubernetes kp::hunt EmbeddedHuntFeatures chaos/hunt/kubernet
 kp_embed(chaos/hunt/kubernetes kp::hunt EmbeddedHuntVocabulary chaos/hunt/kubernetes/derived/vocabulary.json)
 kp_embed(chaos/hunt/kubernetes kp::hunt EmbeddedKnownFindings chaos/hunt/kubernetes/known/*.yaml)
 kp_folder(chaos/spread SPEED COLD)
+kp_folder(chaos/history SPEED COLD)
 kp_folder(chaos/torture SPEED COLD)
 kp_folder(chaos/api SPEED COLD)
 kp_folder(chaos/hunt/operators SPEED COLD LIBS ${KP_SECCOMP})

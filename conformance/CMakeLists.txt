@@ -16,6 +16,7 @@ kp_folder(conformance/trials SPEED COLD LIBS ${generators})
 kp_embed(conformance/trials kp::conformance EmbeddedContradictions AS_JSON conformance/properties/contradictions/*.yaml)
 kp_folder(conformance/properties SPEED COLD WHOLE)
 kp_folder(conformance/histories SPEED COLD WHOLE)
+kp_folder(conformance/compare SPEED COLD)
 kp_folder(conformance/behaviours SPEED COLD WHOLE TEST_DEPENDS conformance/properties conformance/histories)
 kp_embed(conformance/behaviours kp::conformance EmbeddedManifests fixtures/manifests/roadmap/*.yaml
          fixtures/manifests/roadmap/*/*.yaml)

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "conformance/cases.h"
-#include "conformance/known_assertions.h"
+#include "reports/failed_checks.h"
 #include "reference/api/codecs/yaml_files.h"
 #include "reference/base/strings.h"
 #include "reports/reason.h"

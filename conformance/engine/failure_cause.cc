@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "conformance/known_assertions.h"
+#include "reports/failed_checks.h"
 
 namespace kp::cli {
 namespace {

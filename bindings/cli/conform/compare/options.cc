@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "bindings/cli/conform/compare/comparison_claim.h"
+#include "conformance/compare/comparison_claim.h"
 #include "bindings/cli/judging_flags.h"
 #include "fixtures/install/manifests.h"
 #include "fixtures/options/flags.h"

@@ -5,7 +5,7 @@
 #include <functional>
 
 #include "bindings/cli/history/run_flags.h"
-#include "bindings/cli/history/seed_report.h"
+#include "chaos/history/seed_report.h"
 
 namespace kp::cli {
 

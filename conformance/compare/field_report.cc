@@ -1,4 +1,4 @@
-#include "properties/compare/field_report.h"
+#include "conformance/compare/field_report.h"
 
 #include <cstdio>
 #include <set>

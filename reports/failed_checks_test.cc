@@ -1,4 +1,4 @@
-#include "conformance/known_assertions.h"
+#include "reports/failed_checks.h"
 
 #include <gtest/gtest.h>
 

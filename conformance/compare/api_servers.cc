@@ -1,4 +1,4 @@
-#include "properties/compare/api_servers.h"
+#include "conformance/compare/api_servers.h"
 
 #include <algorithm>
 #include <optional>

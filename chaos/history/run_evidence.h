@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "bindings/cli/history/run_flags.h"
-#include "bindings/cli/history/seed_report.h"
+#include "chaos/history/seed_report.h"
 #include "reports/claim.h"
 
 namespace kp::cli {

@@ -1,11 +1,11 @@
-#include "properties/compare/side_by_side.h"
+#include "conformance/compare/side_by_side.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
 #include "fixtures/counted.h"
-#include "properties/compare/columns.h"
+#include "conformance/compare/columns.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::cli {

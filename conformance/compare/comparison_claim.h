@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "properties/compare/field_report.h"
+#include "conformance/compare/field_report.h"
 #include "properties/requests/campaign.h"
 #include "reports/claim.h"
 #include "reports/finding.h"

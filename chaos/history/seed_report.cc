@@ -1,4 +1,4 @@
-#include "bindings/cli/history/seed_report.h"
+#include "chaos/history/seed_report.h"
 
 #include "reference/api/codecs/json.h"
 

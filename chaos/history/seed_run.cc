@@ -1,10 +1,10 @@
-#include "bindings/cli/history/seed_run.h"
+#include "chaos/history/seed_run.h"
 
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/history/run_evidence.h"
+#include "chaos/history/run_evidence.h"
 #include "chaos/faults/random_faults.h"
 #include "chaos/faults/targets.h"
 #include "chaos/run/judge.h"

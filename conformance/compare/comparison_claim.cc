@@ -1,4 +1,4 @@
-#include "bindings/cli/conform/compare/comparison_claim.h"
+#include "conformance/compare/comparison_claim.h"
 
 #include "reference/base/strings.h"
 #include "reports/acceptance.h"

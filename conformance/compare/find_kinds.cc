@@ -1,4 +1,4 @@
-#include "properties/compare/find_kinds.h"
+#include "conformance/compare/find_kinds.h"
 
 #include "properties/requests/normal_form.h"
 

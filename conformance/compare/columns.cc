@@ -1,4 +1,4 @@
-#include "properties/compare/columns.h"
+#include "conformance/compare/columns.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "bindings/cli/history/run_evidence.h"
+#include "chaos/history/run_evidence.h"
 
 #include <algorithm>
 
