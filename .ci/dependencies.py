@@ -36,7 +36,8 @@ FOR_EXPERIMENTS = ["chaos", "chaos/agent", "chaos/agent/host", "chaos/api", "fix
                    "reference/transport"]
 # The engines of commands put together what is in their layer and below it, but do not know the command line.
 ENGINES = ["chaos/audit/charts", "chaos/audit/workloads", "chaos/experiments/host", "chaos/experiments/install",
-           "chaos/hunt/kubernetes", "chaos/spread", "chaos/torture", "conformance/engine", "conformance/compare"]
+           "chaos/hunt/kubernetes", "chaos/spread", "chaos/torture", "conformance/engine", "conformance/compare",
+           "chaos/history"]
 TOOLS = ["fixtures", "fixtures/options", "fixtures/user", "conformance", "chaos", "chaos/agent", "chaos/agent/host",
          "chaos/api", "chaos/experiments", "chaos/hunt/operators", "chaos/hunt/search", "properties", "reports",
          "reports/runs", "fixtures/install", *RUNNER, *ENGINES, *REFERENCE]

@@ -45,7 +45,7 @@ class Finding(NamedTuple):
 POSIX = ["reference/runtime/posix"]
 ROOTS = [*POSIX, "reference/runtime/subprocess", "bindings", "fixtures/host", "fixtures/options", "fixtures/user",
          "fixtures/install", "chaos/experiments/host", "chaos/torture", "conformance/engine", "conformance/compare",
-         "reports/runs"]
+         "reports/runs", "chaos/history"]
 # Containers are processes, mounts and kernel interfaces. Time and chance come from Env there, too, but for the
 # supervisor, which has none.
 KERNEL = ["chaos/agent/host", "reference/containers", "reference/proxy/kernel", "reference/addons/balancer/kernel",

@@ -23,15 +23,16 @@ void SeedEvidence::Add(const SeedReport& report) {
 }
 
 reports::Claim SeedEvidence::ToClaim() const {
-  reports::Claim claim("the histories of the workload " + flags_.workload + " are valid, and the cluster recovers");
-  const std::string seed = last_ && flags_.seeds > 1 ? "seed " + std::to_string(last_->seed) + ": " : "";
-  if (last_ && last_->valid == checkers::Valid::kFalse) claim.Refute(seed + DescribeInvalid(last_->explanation));
-  if (last_ && !last_->recovered) claim.Refute(seed + "the cluster did not recover after the last fault");
-  if (last_ && last_->valid == checkers::Valid::kUnknown && (!last_->shows_nothing || valid_runs_ == 0)) {
-    claim.Doubt(seed + DescribeUnknown(last_->explanation));
+  reports::Claim claim("the histories of the workload " + options_.run.workload.name +
+                       " are valid, and the cluster recovers");
+  const std::string seed = options_.seeds > 1 ? "seed " + std::to_string(last_.seed) + ": " : "";
+  if (last_.valid == checkers::Valid::kFalse) claim.Refute(seed + DescribeInvalid(last_.explanation));
+  if (!last_.recovered) claim.Refute(seed + "the cluster did not recover after the last fault");
+  if (last_.valid == checkers::Valid::kUnknown && (!last_.shows_nothing || valid_runs_ == 0)) {
+    claim.Doubt(seed + DescribeUnknown(last_.explanation));
   }
   if (!claim.refutations.empty() || valid_runs_ == 0) return claim;
-  claim.Needs("histories are valid", {.count = valid_runs_, .of = flags_.seeds, .one = "history is valid"});
+  claim.Needs("histories are valid", {.count = valid_runs_, .of = options_.seeds, .one = "history is valid"});
   if (empty_runs_ > 0) claim.Limit("the checkers had nothing to judge in " + std::to_string(empty_runs_) + " of them");
   NeedOperations(claim);
   NeedFaults(claim);
@@ -41,7 +42,7 @@ reports::Claim SeedEvidence::ToClaim() const {
 void SeedEvidence::NeedOperations(reports::Claim& claim) const {
   claim.Needs("operations succeeded", {.count = total_.succeeded, .one = "operation succeeded"});
   claim.Needs("observations were checked", {.count = observations_, .one = "observation was checked"});
-  if (flags_.clients == 1) {
+  if (options_.run.clients == 1) {
     claim.Limit("one client cannot show a race");
     return;
   }
@@ -61,7 +62,7 @@ void SeedEvidence::NeedFaults(reports::Claim& claim) const {
   std::vector<std::string> effective;
   std::vector<std::string> idle;
   for (const auto& [name, count] : total_.effects) (count > 0 ? effective : idle).push_back(name);
-  if (!flags_.draws_faults()) {
+  if (options_.faults == HistoryOptions::Faults::kListed) {
     for (const auto& [name, count] : total_.effects) {
       claim.evidence.push_back(
           {.text = count == 0 ? DescribeIdleFault(total_, name)
@@ -69,7 +70,7 @@ void SeedEvidence::NeedFaults(reports::Claim& claim) const {
            .count = count});
     }
     if (total_.effects.empty()) claim.Limit("no faults were injected");
-  } else if (effective.empty() && flags_.nemesis.empty()) {
+  } else if (effective.empty() && options_.faults == HistoryOptions::Faults::kDrawnOptionally) {
     claim.Limit("none of the random faults had an effect, so the run shows nothing about faults");
     return;
   } else {

@@ -5,9 +5,7 @@
 // overlapping operations passes with that limit, unless it has hardly any.
 #pragma once
 
-#include <optional>
-
-#include "bindings/cli/history/run_flags.h"
+#include "chaos/history/history_run.h"
 #include "chaos/history/seed_report.h"
 #include "reports/claim.h"
 
@@ -15,9 +13,10 @@ namespace kp::cli {
 
 class SeedEvidence {
  public:
-  explicit SeedEvidence(const RunFlags& flags) : flags_(flags) {}
+  explicit SeedEvidence(const HistoryOptions& options) : options_(options), last_{.seed = options.seed} {}
 
   void Add(const SeedReport& report);
+  const SeedReport& last() const { return last_; }
   int valid_runs() const { return valid_runs_; }
   reports::Claim ToClaim() const;
 
@@ -25,8 +24,8 @@ class SeedEvidence {
   void NeedOperations(reports::Claim& claim) const;
   void NeedFaults(reports::Claim& claim) const;
 
-  const RunFlags& flags_;
-  std::optional<SeedReport> last_;
+  const HistoryOptions& options_;
+  SeedReport last_;
   history::Activity total_;  // of the valid runs
   int64_t observations_ = 0;
   int valid_runs_ = 0;

@@ -21,6 +21,8 @@ std::string ToLine(const SeedReport& report) {
                                {"faultEffects", effects},
                                {"idleFaults", reasons},
                                {"server", report.server},
+                               {"errorCode", static_cast<int>(report.error.code())},
+                               {"error", report.error.message()},
                                {"directory", report.directory},
                                {"resultFields", report.fields},
                                {"recipe", report.recipe}}));
@@ -39,6 +41,7 @@ std::optional<SeedReport> ParseSeedReport(std::string_view line) {
                                  .succeeded = value["succeeded"].AsInt(),
                                  .overlapped = value["overlapped"].AsInt()},
                     .server = value["server"].str(),
+                    .error = {static_cast<Code>(value["errorCode"].AsInt()), value["error"].str()},
                     .directory = value["directory"].str(),
                     .fields = value["resultFields"].str(),
                     .recipe = value["recipe"].str()};

@@ -7,6 +7,7 @@
 
 #include "properties/checkers/checker.h"
 #include "properties/history/activity.h"
+#include "reference/base/status.h"
 
 namespace kp::cli {
 
@@ -19,13 +20,14 @@ struct SeedReport {
   std::string explanation;
   history::Activity activity;
   std::string server;
+  Status error;  // one of those that RecordHistories returns
   // These are empty unless the run was written to a directory.
   std::string directory;
   std::string fields;  // a JSON object for results.json
   std::string recipe;
 
   // Whether a search over many seeds continues after this one.
-  bool is_unremarkable() const { return recovered && (valid == checkers::Valid::kTrue || shows_nothing); }
+  bool is_unremarkable() const { return error.ok() && recovered && (valid == checkers::Valid::kTrue || shows_nothing); }
 };
 
 // One line of JSON, without a line break.

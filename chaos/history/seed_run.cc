@@ -2,11 +2,9 @@
 
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "chaos/history/run_evidence.h"
 #include "chaos/faults/random_faults.h"
 #include "chaos/faults/targets.h"
+#include "chaos/history/run_evidence.h"
 #include "chaos/run/judge.h"
 #include "chaos/shrink/shrink.h"
 #include "chaos/shrink/transcript.h"
@@ -15,37 +13,27 @@
 #include "reference/api/codecs/json.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
+#include "reference/runtime/posix/posix_env.h"
 #include "reports/history_claim.h"
-#include "reports/replay_command.h"
 #include "reports/runs/report_file.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {
 
-Result<std::unique_ptr<fixtures::Cluster>> StartRunCluster(const RunFlags& flags, int seed) {
-  const bool with_api = flags.options.workload.on_api;
-  if (flags.store.given()) {
-    const auto access = flags.store.Resolve();
-    if (!access.ok()) return access.error();
-    return fixtures::StartCluster(*access);
-  }
-  if (flags.is_simulated()) {
-    return fixtures::StartCluster(fixtures::SimClusterOptions{
-        .seed = static_cast<uint64_t>(seed), .members = flags.members, .store_only = !with_api});
-  }
-  if (!with_api) {
-    return fixtures::StartCluster(
-        fixtures::StoreClusterOptions{.etcd = flags.etcd, .members = flags.members, .mutant = ActiveMutant()});
-  }
-  const Result<fixtures::StockOptions> stock = flags.stock.Resolve();
-  if (!stock.ok()) return stock.status();
-  return fixtures::StartCluster(fixtures::ProcessClusterOptions{.members = flags.members,
-                                                                .mutant = ActiveMutant(),
-                                                                .breakable_store = true,
-                                                                .etcd = flags.etcd,
-                                                                .apiservers = flags.apiservers,
-                                                                .stock = *stock});
+fixtures::ClusterOptions ClusterOf(const HistoryOptions& options, uint64_t seed) {
+  const bool with_api = options.run.workload.on_api;
+  if (options.store) return *options.store;
+  if (options.is_simulated())
+    return fixtures::SimClusterOptions{.seed = seed, .members = options.members, .store_only = !with_api};
+  if (!with_api)
+    return fixtures::StoreClusterOptions{.etcd = options.etcd, .members = options.members, .mutant = ActiveMutant()};
+  return fixtures::ProcessClusterOptions{.members = options.members,
+                                         .mutant = ActiveMutant(),
+                                         .breakable_store = true,
+                                         .etcd = options.etcd,
+                                         .apiservers = options.apiservers,
+                                         .stock = options.stock};
 }
 
 // Refuses a fault that has no target in this cluster, whichever member leads it.
@@ -79,12 +67,12 @@ api::Value EffectsOf(const chaos::RunResult& result, const std::vector<chaos::Fa
 }
 
 // Prints and writes the smallest run that fails in the same way. Returns false if there is none.
-Result<bool> ShrinkInto(const std::string& path, const RunFlags& flags, const chaos::RunOptions& options,
-                        const chaos::RunResult& result) {
+Result<bool> ShrinkInto(const std::string& path, int members, const chaos::RunOptions& options,
+                        const chaos::RunResult& result, std::FILE* out) {
   const chaos::Replay replay{.workload = options.workload.name,
                              .mutant = ActiveMutant(),
                              .seed = options.seed,
-                             .members = flags.members,
+                             .members = members,
                              .clients = options.clients,
                              .steps = chaos::StepsOf(result.events, options.clients)};
   const auto fails = [&](const std::vector<history::Event>& events) {
@@ -93,62 +81,71 @@ Result<bool> ShrinkInto(const std::string& path, const RunFlags& flags, const ch
   };
   const auto small = chaos::Shrink(replay, {.fails = fails});
   if (!small) {
-    std::puts("the run could not be shrunk: replaying its steps does not reproduce the failure");
+    std::fputs("the run could not be shrunk: replaying its steps does not reproduce the failure\n", out);
     return false;
   }
-  std::printf("the same failure with %zu steps and %d members:\n%s", small->steps.size(), small->members,
-              chaos::Transcript(small->seen).c_str());
+  std::fprintf(out, "the same failure with %zu steps and %d members:\n%s", small->steps.size(), small->members,
+               chaos::Transcript(small->seen).c_str());
   if (Status written = WriteReportFile(path, chaos::ToText(*small)); !written.ok()) return written;
   return true;
 }
 
 class SeedRun {
  public:
-  SeedRun(const RunFlags& flags, const SeedRunOptions& seed)
-      : flags_(flags), seed_(seed), options_(flags.options), report_{.seed = seed.seed} {
+  SeedRun(const HistoryOptions& history, const SeedRunOptions& seed)
+      : history_(history),
+        seed_(seed),
+        options_(history.run),
+        nemesis_(history.faults_text),
+        report_{.seed = seed.seed} {
     options_.seed = static_cast<uint64_t>(seed.seed);
-    if (!options_.faults.empty()) nemesis_ = flags.nemesis;
   }
 
-  int Run() {
-    auto cluster = StartRunCluster(flags_, seed_.seed);
-    if (!cluster.ok()) return Complain("history record", cluster.status().message(), kEnvironment);
-    if (Status able = CheckFaultTargets(options_.faults, **cluster); !able.ok()) {
-      return Complain("history record", able.message(), kUsage);
-    }
-    if (flags_.draws_faults()) DrawFaults(**cluster);
+  SeedReport Run() {
+    auto cluster = fixtures::StartCluster(ClusterOf(history_, options_.seed));
+    if (!cluster.ok()) return Failed(Code::kUnavailable, cluster.status());
+    if (Status able = CheckFaultTargets(options_.faults, **cluster); !able.ok())
+      return Failed(Code::kInvalidArgument, able);
+    if (draws_faults()) DrawFaults(**cluster);
     std::optional<workloads::FreshKeySpace> key_space;
-    if (flags_.store.given()) key_space.emplace(**cluster);
+    if (history_.store) key_space.emplace(**cluster);
     Result<chaos::RunResult> result = chaos::Run(**cluster, options_);
-    if (!result.ok()) return Complain("history record", result.status().message(), kUsage);
+    if (!result.ok()) return Failed(Code::kInvalidArgument, result.status());
     result_ = *std::move(result);
     Record((*cluster)->ServerIdentity());
     (*cluster).reset();
     const Status written = JudgeAndWrite();
-    return written.ok() ? kNothingToJudge : Complain("history record", written.message(), kEnvironment);
+    return written.ok() ? report_ : Failed(Code::kUnavailable, written);
   }
 
  private:
+  bool draws_faults() const { return history_.faults != HistoryOptions::Faults::kListed; }
+
+  SeedReport Failed(Code code, const Status& cause) {
+    report_.error = {code, cause.message()};
+    return report_;
+  }
+
   void DrawFaults(fixtures::Cluster& cluster) {
     options_.faults = chaos::DrawFaults(cluster, options_.seed);
     for (const chaos::FaultSpec& fault : options_.faults) nemesis_ += (nemesis_.empty() ? "" : ",") + fault.ToString();
-    std::printf("seed %d: --nemesis %s\n", seed_.seed, nemesis_.c_str());
-    std::fflush(stdout);  // the run may crash
+    std::fprintf(seed_.out, "seed %d: --nemesis %s\n", seed_.seed, nemesis_.c_str());
+    std::fflush(seed_.out);  // the run may crash
   }
 
   void Record(const std::string& server) {
-    report_.recipe = reports::ReplayCommand(flags_.arguments, options_.seed);
-    recording_ = {.name = flags_.workload,
+    report_.recipe = history_.describe_repetition(seed_.seed);
+    recording_ = {.name = options_.workload.name,
                   .seed = options_.seed,
-                  .backend = flags_.backend,
+                  .backend = history_.backend,
                   .server = server,
                   .started = FormatRfc3339(runtime::posix::PosixEnv({.name = "run"}).Wall()),
-                  .options = api::Obj({{"clients", flags_.clients},
-                                       {"members", flags_.members},
+                  .options = api::Obj({{"clients", options_.clients},
+                                       {"members", history_.members},
                                        {"nemesis", nemesis_},
-                                       {"drawn", flags_.draws_faults()},
+                                       {"drawn", draws_faults()},
                                        {"faultEffects", EffectsOf(result_, options_.faults)},
-                                       {"time", flags_.time},
+                                       {"time", history_.duration_text},
                                        {"stopped", result_.stopped},
                                        {"recipe", report_.recipe},
                                        {"mutant", ActiveMutant()}}),
@@ -160,22 +157,21 @@ class SeedRun {
 
   Status JudgeAndWrite() {
     // The history is written first, so that it is there whatever the checkers do.
-    const Status recorded = flags_.seeds == 1 ? Write({}) : Status();
+    const Status recorded = history_.seeds == 1 ? Write({}) : Status();
     seed_.on_report(report_);
     PrintCounts();
     const Result<checkers::Verdict> judged = chaos::Judge(result_.events, options_.workload.checkers);
-    const checkers::Verdict verdict =
-        judged.ok() ? *judged : checkers::Verdict{checkers::Valid::kUnknown, {}, judged.status().message() + "\n"};
+    const checkers::Verdict verdict = VerdictOrUnknown(judged);
     report_.valid = verdict.valid;
     report_.shows_nothing = judged.ok() && ShowsNothing(verdict);
     report_.observations = verdict.observations;
     report_.explanation = DecisiveExplanation(verdict);
     seed_.on_report(report_);
-    if (flags_.seeds > 1 && (report_.is_unremarkable() || !seed_.keeps_failure)) return {};
-    PrintValidity(verdict);
-    std::fflush(stdout);
+    if (history_.seeds > 1 && (report_.is_unremarkable() || !seed_.keeps_failure)) return {};
+    PrintValidity(verdict, seed_.out);
+    std::fflush(seed_.out);
     Status written = recorded.ok() ? WriteVerdict(verdict) : recorded;
-    if (written.ok() && verdict.valid == checkers::Valid::kFalse && flags_.shrink && flags_.is_simulated()) {
+    if (written.ok() && verdict.valid == checkers::Valid::kFalse && history_.shrink && history_.is_simulated()) {
       written = Shrink(verdict);
     }
     return written;
@@ -183,10 +179,9 @@ class SeedRun {
 
   Status Shrink(const checkers::Verdict& verdict) {
     const std::string path = report_.directory + "/replay.jsonl";
-    const Result<bool> shrunk = ShrinkInto(path, flags_, options_, result_);
+    const Result<bool> shrunk = ShrinkInto(path, history_.members, options_, result_, seed_.out);
     if (!shrunk.ok() || !*shrunk) return shrunk.status();
-    const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + ActiveMutant() + " ";
-    report_.recipe = "kubeproof " + mutant + "history record --replay " + reports::ShellWord(path);
+    report_.recipe = history_.describe_replay(path);
     recording_.options = recording_.options.With("recipe", report_.recipe);
     return WriteVerdict(verdict);
   }
@@ -197,11 +192,11 @@ class SeedRun {
       return event.process >= 0 && event.type == history::EventType::kFail;
     });
     // The outcome of a call that was still open at the end is unknown too.
-    std::printf("%ld operations: %ld ok, %ld failed, %ld of unknown outcome\n", activity.called, activity.succeeded,
-                failed, activity.called - activity.succeeded - failed);
+    std::fprintf(seed_.out, "%ld operations: %ld ok, %ld failed, %ld of unknown outcome\n", activity.called,
+                 activity.succeeded, failed, activity.called - activity.succeeded - failed);
     for (const auto& [name, tally] : result_.faults) {
-      std::printf("%s: %d time%s, %d with an effect\n", name.c_str(), tally.begun, tally.begun == 1 ? "" : "s",
-                  tally.bit);
+      std::fprintf(seed_.out, "%s: %d time%s, %d with an effect\n", name.c_str(), tally.begun,
+                   tally.begun == 1 ? "" : "s", tally.bit);
     }
     for (const chaos::FaultSpec& fault : options_.faults) {
       if (result_.faults.contains(fault.name())) continue;
@@ -209,13 +204,13 @@ class SeedRun {
       const std::string why = reason == history::kNeverInjected
                                   ? ", because the run ended first; its interval is " + FormatDuration(fault.every)
                                   : " in " + reason;
-      std::printf("%s: not injected%s\n", fault.name().c_str(), why.c_str());
+      std::fprintf(seed_.out, "%s: not injected%s\n", fault.name().c_str(), why.c_str());
     }
     if (result_.stopped) {
       const auto end = std::chrono::round<std::chrono::milliseconds>(Duration(result_.events.back().time));
-      std::printf("stopped after %s: the history is already invalid\n", FormatDuration(end).c_str());
+      std::fprintf(seed_.out, "stopped after %s: the history is already invalid\n", FormatDuration(end).c_str());
     }
-    if (!result_.recovered) std::puts("the cluster did not recover after the last fault");
+    if (!result_.recovered) std::fputs("the cluster did not recover after the last fault\n", seed_.out);
   }
 
   // The fields of results.json that only this command has.
@@ -229,35 +224,35 @@ class SeedRun {
                      {"explanation", verdict.explanation},
                      {"faults", faults},
                      {"recovered", result_.recovered},
-                     {"workload", flags_.workload},
+                     {"workload", options_.workload.name},
                      {"nemesis", nemesis_},
-                     {"backend", flags_.backend},
-                     {"clients", flags_.clients},
-                     {"members", flags_.members},
+                     {"backend", history_.backend},
+                     {"clients", options_.clients},
+                     {"members", history_.members},
                      {"seed", seed_.seed},
                      {"recipe", report_.recipe},
                      {"mutant", ActiveMutant()}});
   }
 
   Status WriteVerdict(const checkers::Verdict& verdict) {
-    SeedEvidence evidence(flags_);
+    SeedEvidence evidence(history_);
     evidence.Add(report_);
     report_.fields = api::ToJson(FieldsOf(verdict));
-    const Status written = Write(JudgementsOf(flags_.workload, verdict, evidence.ToClaim()));
+    const Status written = Write(JudgementsOf(options_.workload.name, verdict, evidence.ToClaim()));
     seed_.on_report(report_);
     return written;
   }
 
   Status Write(const std::vector<reports::Judgement>& judgements) {
     if (report_.directory.empty()) {
-      const auto made = MakeRunFolder(flags_.output, runtime::posix::PosixEnv({.name = "run"}).Wall());
+      const auto made = MakeRunFolder(history_.directory, runtime::posix::PosixEnv({.name = "run"}).Wall());
       if (!made.ok()) return made.error();
       report_.directory = *made;
     }
     return WriteRecordedRun(report_.directory, recording_, judgements);
   }
 
-  const RunFlags& flags_;
+  const HistoryOptions& history_;
   const SeedRunOptions& seed_;
   chaos::RunOptions options_;
   std::string nemesis_;  // the faults of this seed, as --nemesis takes them
@@ -268,10 +263,15 @@ class SeedRun {
 
 }  // namespace
 
-int RunSeed(const RunFlags& flags, const SeedRunOptions& options) { return SeedRun(flags, options).Run(); }
+SeedReport RunSeed(const HistoryOptions& options, const SeedRunOptions& seed) { return SeedRun(options, seed).Run(); }
 
-void PrintValidity(const checkers::Verdict& verdict) {
-  std::printf("%svalid: %s\n", verdict.explanation.c_str(), std::string(checkers::ValidName(verdict.valid)).c_str());
+checkers::Verdict VerdictOrUnknown(const Result<checkers::Verdict>& judged) {
+  return judged.ok() ? *judged : checkers::Verdict{checkers::Valid::kUnknown, {}, judged.status().message() + "\n"};
+}
+
+void PrintValidity(const checkers::Verdict& verdict, std::FILE* out) {
+  std::fprintf(out, "%svalid: %s\n", verdict.explanation.c_str(),
+               std::string(checkers::ValidName(verdict.valid)).c_str());
 }
 
 }  // namespace kp::cli

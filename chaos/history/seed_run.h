@@ -4,7 +4,7 @@
 
 #include <functional>
 
-#include "bindings/cli/history/run_flags.h"
+#include "chaos/history/history_run.h"
 #include "chaos/history/seed_report.h"
 
 namespace kp::cli {
@@ -13,13 +13,16 @@ struct SeedRunOptions {
   int seed = 1;
   // Whether to explain, write and shrink a run that ends the search. A single seed is always written.
   bool keeps_failure = true;
+  std::FILE* out = stdout;
   // Called whenever more is known, so that a crash or an interruption does not lose it.
-  std::function<void(const SeedReport&)> on_report;
+  std::function<void(const SeedReport&)> on_report = [](const SeedReport&) {};
 };
 
-// Returns kUsage or kEnvironment after it has printed the error, and otherwise kNothingToJudge.
-int RunSeed(const RunFlags& flags, const SeedRunOptions& options);
+// Runs the seed in this process, which a bug of a simulated cluster may crash.
+SeedReport RunSeed(const HistoryOptions& options, const SeedRunOptions& seed);
 
-void PrintValidity(const checkers::Verdict& verdict);
+// Returns an unknown verdict, which the error explains, if the checkers could not judge the history.
+checkers::Verdict VerdictOrUnknown(const Result<checkers::Verdict>& judged);
+void PrintValidity(const checkers::Verdict& verdict, std::FILE* out);
 
 }  // namespace kp::cli

@@ -27,7 +27,7 @@ Status CheckFaultOptions(std::string_view nemesis) {
 }
 
 Status ParseRunOptions(RunFlags& flags) {
-  chaos::RunOptions& options = flags.options;
+  chaos::RunOptions& options = flags.history.run;
   Result<workloads::Workload> workload = workloads::FindWorkload(flags.workload);
   if (!workload.ok()) return workload.error();
   options.workload = *std::move(workload);
@@ -36,27 +36,28 @@ Status ParseRunOptions(RunFlags& flags) {
     if (!faults.ok()) return faults.error();
     if (faults->empty()) return {Code::kInvalidArgument, "--nemesis names no fault; use --nemesis none for that"};
     options.faults = *std::move(faults);
+    flags.history.faults_text = flags.nemesis;
     if (Status used = CheckFaultOptions(flags.nemesis); !used.ok()) return used;
   }
-  Result<Duration> time = ParseDuration(flags.time);
+  Result<Duration> time = ParseDuration(flags.history.duration_text);
   if (!time.ok()) return {Code::kInvalidArgument, "--duration: " + time.error().message()};
   options.time = *time;
-  if (flags.clients < 1 || flags.members < 1 || flags.seeds < 1 || options.time <= Duration(0)) {
+  if (options.clients < 1 || flags.history.members < 1 || flags.history.seeds < 1 || options.time <= Duration(0)) {
     return {Code::kInvalidArgument, "--clients, --members, --seeds and --duration must be greater than 0"};
   }
   if (flags.rate < 0) return {Code::kInvalidArgument, "--rate must not be negative"};
-  options.clients = flags.clients;
   options.rate = flags.rate;
   options.until_bad = true;
   return {};
 }
 
 Status CheckApiServerFlags(const Flags& parser, const RunFlags& flags) {
-  if (flags.apiservers < 1 || flags.apiservers > 5) return {Code::kInvalidArgument, "--apiservers: expected 1 to 5"};
-  if ((parser.Given("backend") && flags.is_simulated()) || flags.store.given()) {
+  if (flags.history.apiservers < 1 || flags.history.apiservers > 5)
+    return {Code::kInvalidArgument, "--apiservers: expected 1 to 5"};
+  if ((parser.Given("backend") && flags.history.is_simulated()) || flags.store.given()) {
     return {Code::kInvalidArgument, "--kubernetes and --apiservers work only with --backend process"};
   }
-  if (flags.options.workload.on_api) return {};
+  if (flags.history.run.workload.on_api) return {};
   std::vector<std::string> names;
   for (const workloads::Workload& each : workloads::Workloads()) {
     if (each.on_api) names.push_back(each.name);
@@ -69,22 +70,24 @@ Status CheckApiServerFlags(const Flags& parser, const RunFlags& flags) {
 
 Status ChooseRunBackend(const Flags& parser, RunFlags& flags) {
   if (Status usable = flags.stock.Check(/*real_containers=*/false); !usable.ok()) return usable;
-  const bool starts_apiservers = flags.stock.given() || flags.apiservers != 1;
+  const bool starts_apiservers = flags.stock.given() || flags.history.apiservers != 1;
   if (Status usable = starts_apiservers ? CheckApiServerFlags(parser, flags) : Status(); !usable.ok()) return usable;
   if (flags.store.given()) {
-    flags.backend = "remote";
-    if (const auto store = flags.store.Resolve(); !store.ok()) return store.status();
+    flags.history.backend = "remote";
+    const auto store = flags.store.Resolve();
+    if (!store.ok()) return store.status();
+    flags.history.store = *store;
     return parser.CheckExceptions(
         {.name = "with --etcd-endpoints", .ignores = {"shrink"}, .refuses = {"etcd", "backend", "members"}});
   }
   Flags::Exceptions mode{.name = "without --etcd-endpoints",
                          .refuses = {"etcd-cafile", "etcd-certfile", "etcd-keyfile"}};
   if (Status usable = parser.CheckExceptions(mode); !usable.ok()) return usable;
-  if (!flags.etcd.empty() && parser.Given("backend") && flags.is_simulated()) {
+  if (!flags.history.etcd.empty() && parser.Given("backend") && flags.history.is_simulated()) {
     return {Code::kInvalidArgument, "--backend sim cannot be used with --etcd, which runs as local processes"};
   }
-  if (starts_apiservers || !flags.etcd.empty()) flags.backend = "process";
-  if (flags.is_simulated()) return {};
+  if (starts_apiservers || !flags.history.etcd.empty()) flags.history.backend = "process";
+  if (flags.history.is_simulated()) return {};
   return parser.CheckExceptions({.name = "on local processes", .ignores = {"shrink"}});
 }
 
@@ -92,16 +95,14 @@ Status CheckReplayFlags(const Flags& parser, const RunFlags& flags) {
   Flags::Mode mode{.name = "with --replay, which repeats the run of its file in the simulator",
                    .uses = {"replay", "out", "backend", "dry-run"},
                    .refuses = {"etcd", "etcd-endpoints", "kubernetes"}};
-  if (!flags.is_simulated()) mode.refuses.emplace_back("backend");
-  if (flags.apiservers != 1) mode.refuses.emplace_back("apiservers");
-  if (flags.seeds != 1) mode.refuses.emplace_back("seeds");
+  if (!flags.history.is_simulated()) mode.refuses.emplace_back("backend");
+  if (flags.history.apiservers != 1) mode.refuses.emplace_back("apiservers");
+  if (flags.history.seeds != 1) mode.refuses.emplace_back("seeds");
   if (flags.replay.empty()) return {Code::kInvalidArgument, "--replay: expected a file"};
   return parser.CheckMode(mode);
 }
 
 }  // namespace
-
-bool RunFlags::draws_faults() const { return nemesis == chaos::kSwarm || (nemesis.empty() && is_simulated()); }
 
 Result<RunFlags> ParseRunFlags(int argc, char** argv) {
   RunFlags flags;
@@ -111,26 +112,29 @@ Result<RunFlags> ParseRunFlags(int argc, char** argv) {
   parser.Text("nemesis", &flags.nemesis);
   parser.Text("only", &flags.nemesis);
   parser.Boolean("dry-run", &flags.dry_run);
-  parser.Choice("backend", {"sim", "process"}, &flags.backend);
+  parser.Choice("backend", {"sim", "process"}, &flags.history.backend);
   flags.stock.AddTo(parser);
-  parser.Integer("apiservers", &flags.apiservers);
-  parser.DurationText("duration", &flags.time);
-  parser.Text("out", &flags.output);
+  parser.Integer("apiservers", &flags.history.apiservers);
+  parser.DurationText("duration", &flags.history.duration_text);
+  parser.Text("out", &flags.history.directory);
   parser.Text("replay", &flags.replay);
-  parser.Text("etcd", &flags.etcd);
+  parser.Text("etcd", &flags.history.etcd);
   flags.store.AddTo(parser);
-  parser.Boolean("shrink", &flags.shrink);
-  parser.Integer("clients", &flags.clients);
-  parser.Integer("members", &flags.members);
+  parser.Boolean("shrink", &flags.history.shrink);
+  parser.Integer("clients", &flags.history.run.clients);
+  parser.Integer("members", &flags.history.members);
   parser.Integer("rate", &flags.rate);
-  parser.Integer("seed", &flags.seed);
-  parser.Integer("seeds", &flags.seeds);
+  parser.Integer("seed", &flags.history.seed);
+  parser.Integer("seeds", &flags.history.seeds);
   Status status = parser.Parse(argc, argv);
   if (status.ok() && parser.Given("only"))
     status = parser.CheckExceptions({.name = "with --only", .refuses = {"nemesis"}});
   if (status.ok()) status = parser.Given("replay") ? CheckReplayFlags(parser, flags) : ParseRunOptions(flags);
   if (status.ok() && flags.replay.empty()) status = ChooseRunBackend(parser, flags);
   if (!status.ok()) return status;
+  using enum HistoryOptions::Faults;
+  if (flags.nemesis == chaos::kSwarm) flags.history.faults = kDrawn;
+  if (flags.nemesis.empty() && flags.history.is_simulated()) flags.history.faults = kDrawnOptionally;
   return flags;
 }
 
