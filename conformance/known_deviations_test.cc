@@ -3,9 +3,12 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "reports/version_range.h"
+
 namespace kp::conformance {
 namespace {
 
+using reports::HasVersion;
 using reports::Outcome;
 using testing::HasSubstr;
 
@@ -53,6 +56,16 @@ TEST(KnownDeviations, ATestMayHaveSeveralAssertionsAndSeveralEntries) {
   EXPECT_EQ(FailedWith(EntryWith("one") + EntryWith("two"), "two").outcome, Outcome::kExpectedFailure);
 }
 
+TEST(KnownDeviations, TwoEntriesDoNotShareOneFailure) {
+  EXPECT_EQ(FailedWith(EntryWith("one") + EntryWith("two"), "two\none").outcome, Outcome::kFail);
+}
+
+TEST(KnownDeviations, AnExpiredEntryOverridesALaterOne) {
+  const std::string expired = std::string(kEntry).replace(kEntry.find("2025"), 4, "2024");
+  EXPECT_EQ(FailedWith(expired + std::string(kEntry), "anything").reason, reports::Reason::kExpired);
+  EXPECT_EQ(FailedWith(std::string(kEntry) + expired, "anything").outcome, Outcome::kExpectedFailure);
+}
+
 TEST(KnownDeviations, AnAssertionMustSaySomething) {
   for (const char* assertion : {"''", "'* *'", "[]", "[one, [two]]", "{a: b}", "null"}) {
     EXPECT_THAT(ParseDeviations("f", EntryWith(assertion)).status().message(), HasSubstr("assertion must be"))
@@ -89,9 +102,8 @@ TEST(KnownDeviations, AreOfVersions) {
 
 TEST(KnownDeviations, OfTheUserApplyOnlyToTheirTarget) {
   const auto applies = [](const char* target, const char* version) {
-    KnownDeviation deviation;
-    deviation.target = target;
-    return AppliesTo(deviation, version);
+    const std::string yaml = std::string(kEntry).replace(kEntry.find("3.4.23"), 6, target);
+    return ParseDeviations("f", yaml)->at(0).AppliesTo(version);
   };
   for (const char* target : {"1.34", "v1.34", "1.30, v1.34.3", "1.32-1.34", "v1.32.0 - v1.34.3"}) {
     EXPECT_TRUE(applies(target, "1.34.3")) << target;
@@ -151,13 +163,13 @@ TEST(KnownDeviations, NoEmbeddedOneExcusesATerminatingNamespace) {
       "create statefulsets/a: Forbidden (403): statefulsets.apps \"a\" is forbidden: unable to create new content in "
       "namespace b because it is being terminated";
   for (const char* version : {"1.29.4", "1.30.3", "1.32.3", "1.34.0", "1.37.3", "3.4.16", "3.7.4"}) {
-    const std::vector<KnownDeviation> known = BuiltinDeviations(version);
+    const reports::AcceptanceEntries known = BuiltinDeviations(version);
     EXPECT_FALSE(known.empty()) << version;
-    for (const KnownDeviation& each : known) {
-      EXPECT_FALSE(each.assertions.empty()) << each.id;
-      reports::TestResult result{.id = each.id, .outcome = Outcome::kFail, .message = message};
+    for (const reports::AcceptanceEntry& each : known) {
+      EXPECT_FALSE(each.assertions.empty()) << each.rule;
+      reports::TestResult result{.id = each.rule, .outcome = Outcome::kFail, .message = message};
       ApplyDeviations(known, {}, result);
-      EXPECT_EQ(result.outcome, Outcome::kFail) << each.id;
+      EXPECT_EQ(result.outcome, Outcome::kFail) << each.rule;
     }
   }
 }

@@ -8,7 +8,7 @@
 #include "reference/base/strings.h"
 #include "reference/base/wildcards.h"
 
-namespace kp::conformance {
+namespace kp::reports {
 namespace {
 
 // The beginnings of the lines that describe the surroundings of a failed check.
@@ -72,4 +72,4 @@ std::optional<std::string> UnknownCheckIn(std::string_view message, const std::v
   return std::nullopt;
 }
 
-}  // namespace kp::conformance
+}  // namespace kp::reports

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace kp::conformance {
+namespace kp::reports {
 
 // Returns the first line of each failed check in `message`.
 std::vector<std::string> FailedChecksIn(std::string_view message);
@@ -19,4 +19,4 @@ std::vector<std::string> FailedChecksIn(std::string_view message);
 // to the end of any of its lines.
 std::optional<std::string> UnknownCheckIn(std::string_view message, const std::vector<std::string>& assertions);
 
-}  // namespace kp::conformance
+}  // namespace kp::reports

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace kp::conformance {
+namespace kp::reports {
 namespace {
 
 TEST(KnownAssertions, MatchTheEndOfACheck) {
@@ -47,4 +47,4 @@ TEST(KnownAssertions, MayContinueIntoTheDescription) {
 }
 
 }  // namespace
-}  // namespace kp::conformance
+}  // namespace kp::reports

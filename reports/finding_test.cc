@@ -39,7 +39,7 @@ Acceptance Accepting(std::string_view text, bool allows_patterns = false) {
 
 Verdict Tolerated(RunRecord run, std::string_view accepted, const Findings& baseline = {}) {
   Acceptance acceptance = Accepting(accepted);
-  Tolerate(run, acceptance, baseline);
+  Tolerate(run, acceptance, BaselineEntries(baseline));
   return VerdictOf(run);
 }
 
@@ -149,6 +149,17 @@ TEST(Tolerate, AcceptsAResultOnlyOnItsOwnBackend) {
                  {.id = "a/b", .backend = "process", .outcome = Outcome::kFail}};
   EXPECT_TRUE(Tolerated(run, "- {finding: a/b, check: sim, reason: r}").failed());
   EXPECT_TRUE(Tolerated(run, "- {finding: a/b, reason: r}").passed());
+}
+
+TEST(Acceptance, SkipsAnExpiredEntry) {
+  const std::string both = "[{finding: differs, reason: old, until: 2027-06-30}, {finding: differs, reason: new}]";
+  EXPECT_EQ(Accepting(both).ReasonFor(WrongPort()), "new");
+}
+
+TEST(Baseline, HasNoPatterns) {
+  EXPECT_TRUE(Tolerated(RunWith({WrongPort("*")}), "", {WrongPort("*")}).passed());
+  EXPECT_TRUE(Tolerated(RunWith({WrongPort("web")}), "", {WrongPort("*")}).failed());
+  EXPECT_TRUE(Tolerated(RunWith({WrongPort("web")}), "", {WrongPort("WEB")}).failed());
 }
 
 TEST(Baseline, ExcusesOnlyTheSameFailure) {

@@ -1,8 +1,6 @@
 #include "reports/run_findings.h"
 
-#include <algorithm>
 #include <map>
-#include <tuple>
 
 #include "reference/base/strings.h"
 
@@ -10,12 +8,6 @@ namespace kp::reports {
 namespace {
 
 constexpr std::string_view kInBaseline = "it was found in the baseline too";
-
-// Without an object and a field, only the same words show that it is the same failure.
-auto BaselineKey(const Finding& finding) {
-  const bool is_vague = finding.object.empty() && finding.field.empty();
-  return std::tuple(Identity(finding), finding.check, finding.result, is_vague ? Sentence(finding) : "");
-}
 
 // A finding that has a result's ID as its rule is that result's own, so it does not speak for other backends.
 std::string ResultKey(const Finding& finding) {
@@ -41,16 +33,22 @@ Findings FindingsOf(const RunRecord& run) {
   return findings;
 }
 
-void Excuse(Finding& finding, Acceptance& acceptance, const Findings& baseline) {
-  acceptance.Mark(finding);
-  const auto is_same = [&](const Finding& earlier) {
+AcceptanceEntries BaselineEntries(const Findings& earlier) {
+  AcceptanceEntries entries;
+  for (const Finding& finding : earlier) {
     // An entry of the acceptance file that is removed or has expired must not live on in the baseline.
-    return (earlier.fails() || earlier.accepted == kInBaseline) && BaselineKey(earlier) == BaselineKey(finding);
-  };
-  if (finding.fails() && std::ranges::any_of(baseline, is_same)) finding.accepted = kInBaseline;
+    if (finding.fails() || finding.accepted == kInBaseline)
+      entries.push_back({.fingerprint = Fingerprint(finding), .reason = std::string(kInBaseline)});
+  }
+  return entries;
 }
 
-void Tolerate(RunRecord& run, Acceptance& acceptance, const Findings& baseline) {
+void Excuse(Finding& finding, Acceptance& acceptance, const AcceptanceEntries& baseline) {
+  acceptance.Mark(finding);
+  if (finding.fails()) finding.accepted = FindAcceptance(baseline, finding).reason();
+}
+
+void Tolerate(RunRecord& run, Acceptance& acceptance, const AcceptanceEntries& baseline) {
   run.findings = FindingsOf(run);
   std::map<std::string, bool> is_tolerated;
   for (Finding& finding : run.findings) {

@@ -34,7 +34,7 @@ struct Judging {
   std::string format;         // "", "json" or "sarif"
   bool has_own_json = false;  // the command has parsed -o json itself
   reports::Acceptance acceptance;
-  reports::Findings baseline;
+  reports::AcceptanceEntries baseline;
   bool lacks_baseline = false;  // --baseline is an empty directory
   api::Value plan;              // of a dry run
   std::string output;
@@ -96,7 +96,7 @@ Status ApplyFlags(TakenFlags& taken, Judging& judging) {
     auto earlier = ReadBaselineRun(path, taken.own["out"]);
     if (!earlier.ok()) return earlier.status();
     judging.lacks_baseline = !*earlier;
-    if (*earlier) judging.baseline = reports::FindingsOf(**earlier);
+    if (*earlier) judging.baseline = reports::BaselineEntries(reports::FindingsOf(**earlier));
   }
   return taken.shared["accept"].empty() ? Status::Ok() : LoadAcceptedFindings(taken.shared["accept"]);
 }

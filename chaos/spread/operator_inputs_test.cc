@@ -22,7 +22,7 @@ TEST(OperatorInputs, ReachAPodUnchanged) {
 
   ASSERT_TRUE(read.ok());
   EXPECT_EQ(EncodeOperatorInputs(*read, scripts), encoded);
-  EXPECT_EQ(read->hunted.acceptance.entries().at(0).words, "is left behind");
+  EXPECT_EQ(read->hunted.acceptance.Conditions().at(0), "is left behind");
   EXPECT_EQ(read->seed, 7U);
 }
 

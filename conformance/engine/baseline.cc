@@ -44,6 +44,12 @@ std::string_view OwnMessage(const TestResult& result) {
   return result.failure.empty() ? result.message : result.failure;
 }
 
+// The same failure in another run has the same fingerprint.
+reports::Finding CauseAsFinding(const TestResult& result) {
+  return {
+      .rule = result.id, .object = result.test, .field = CauseOf(result, OwnMessage(result)), .check = result.backend};
+}
+
 // "10.0.0.1:6443" of "v1.34.3 at 10.0.0.1:6443, as user jane".
 // text of: the key `server` of stored results
 std::string_view AddressIn(std::string_view server) {
@@ -124,7 +130,7 @@ void RunBaseline::Add(const TestResult& result) {
   Test& test = tests_[KeyOf(result)];
   test.should_run = test.should_run || IsJudged(result) || result.change == reports::kLost;
   if (!IsFailure(result)) return;
-  test.causes.insert(CauseOf(result, OwnMessage(result)));
+  test.failures.push_back({.fingerprint = reports::Fingerprint(CauseAsFinding(result))});
   test.failure = FirstLineOf(OwnMessage(result));
 }
 
@@ -136,7 +142,7 @@ std::string RunBaseline::Introduction() const {
 
 const RunBaseline::Test* RunBaseline::FindFailed(const TestResult& result) const {
   const auto found = tests_.find(KeyOf(result));
-  return found == tests_.end() || found->second.causes.empty() ? nullptr : &found->second;
+  return found == tests_.end() || found->second.failures.empty() ? nullptr : &found->second;
 }
 
 // A behaviour that is left out as a whole has one result without a test's name, which stands for all of its tests.
@@ -156,7 +162,7 @@ bool RunBaseline::Tolerates(const TestResult& result) const {
   const Test* test = result.outcome == Outcome::kFail || IsUnexamined(result) ? FindFailed(result) : nullptr;
   // The expiry of an expected failure would otherwise mean nothing.
   if (test == nullptr || result.reason == reports::Reason::kExpired) return false;
-  return test->causes.contains(CauseOf(result, OwnMessage(result)));
+  return reports::FindAcceptance(test->failures, CauseAsFinding(result)).is_accepted();
 }
 
 void RunBaseline::MarkFailure(TestResult& result) const {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "reference/base/status.h"
+#include "reports/acceptance.h"
 #include "reports/results.h"
 
 namespace kp::cli {
@@ -34,9 +35,9 @@ class RunBaseline {
  private:
   using Key = std::tuple<std::string, std::string, std::string>;  // ID, backend and test
   struct Test {
-    bool should_run = false;       // it had a verdict, in the baseline or in one before that
-    std::set<std::string> causes;  // of its failures
-    std::string failure;           // the first line of one of them
+    bool should_run = false;              // it had a verdict, in the baseline or in one before that
+    reports::AcceptanceEntries failures;  // each accepts one cause
+    std::string failure;                  // the first line of one of them
   };
 
   static Key KeyOf(const reports::TestResult& result) { return {result.id, result.backend, result.test}; }
@@ -51,7 +52,6 @@ class RunBaseline {
   std::string tool_;
   std::string server_;
   WallTime started_{};
-  // Messages change between releases of kubeproof.
 };
 
 // Whether --rerun-failed selects the test: it failed, had no verdict, no longer ran, or was not reached.

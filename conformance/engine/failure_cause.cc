@@ -65,8 +65,7 @@ std::string CauseOf(const reports::TestResult& result, std::string_view message)
   std::string cause = WithoutVolatileWords(step == result.steps.rend() ? "" : step->text);
   // A table and a case go on after a wrong row, and a further wrong row is another failure.
   const bool has_rows = statement.ends_with(':') || result.id.starts_with("documented/");
-  for (const std::string& check :
-       has_rows ? conformance::FailedChecksIn(message) : std::vector{std::string(statement)}) {
+  for (const std::string& check : has_rows ? reports::FailedChecksIn(message) : std::vector{std::string(statement)}) {
     // text of: the failures of cases in stored results
     if (!check.starts_with("self: ")) cause += "\n" + WithoutVolatileWords(check);
   }

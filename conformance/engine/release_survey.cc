@@ -11,8 +11,8 @@ namespace kp::cli {
 namespace {
 
 using conformance::Entry;
-using conformance::KnownDeviation;
 using conformance::MinorRelease;
+using reports::AcceptanceEntry;
 
 std::string ReleaseName(int64_t minor) { return "1." + std::to_string(minor); }
 
@@ -31,16 +31,16 @@ bool DependsOnKubelet(const Entry& entry) {
 
 // A bug that only one of two releases has may show on a cluster that has parts of both, and need not.
 template <typename Concerns>
-void MixIn(std::vector<KnownDeviation>& known, const std::string& version, const Concerns& concerns) {
-  const std::vector<KnownDeviation> others = conformance::BuiltinDeviations(version);
-  for (KnownDeviation& bug : known) {
-    if (concerns(bug) && std::ranges::count(others, bug.id, &KnownDeviation::id) == 0)
-      bug.pass = KnownDeviation::Pass::kUsual;
+void MixIn(reports::AcceptanceEntries& known, const std::string& version, const Concerns& concerns) {
+  const reports::AcceptanceEntries others = conformance::BuiltinDeviations(version);
+  for (AcceptanceEntry& bug : known) {
+    if (concerns(bug) && std::ranges::count(others, bug.rule, &AcceptanceEntry::rule) == 0)
+      bug.if_stale = AcceptanceEntry::IfStale::kIgnore;
   }
-  for (const KnownDeviation& bug : others) {
-    if (!concerns(bug) || std::ranges::count(known, bug.id, &KnownDeviation::id) > 0) continue;
+  for (const AcceptanceEntry& bug : others) {
+    if (!concerns(bug) || std::ranges::count(known, bug.rule, &AcceptanceEntry::rule) > 0) continue;
     known.push_back(bug);
-    known.back().pass = KnownDeviation::Pass::kUsual;
+    known.back().if_stale = AcceptanceEntry::IfStale::kIgnore;
   }
 }
 
@@ -100,18 +100,18 @@ std::optional<reports::Lack> ClusterRelease::Lacks(const Entry& entry) const {
                        "needs kubelets of Kubernetes " + entry.since + ", but one is " + old_kubelet_);
 }
 
-std::vector<KnownDeviation> ClusterRelease::KnownBugs() const {
-  std::vector<KnownDeviation> known;
+reports::AcceptanceEntries ClusterRelease::KnownBugs() const {
+  reports::AcceptanceEntries known;
   if (!version_.empty()) known = conformance::BuiltinDeviations(version_);
   if (!served_) return known;
   const int64_t nearest = std::clamp<int64_t>(*served_, kOldestJudgedRelease, kNewestRelease);
   if (Emulates() || nearest != *served_) {
-    MixIn(known, ReleaseName(nearest) + ".0", [](const KnownDeviation&) { return true; });
+    MixIn(known, ReleaseName(nearest) + ".0", [](const AcceptanceEntry&) { return true; });
   }
-  for (const std::string& version : other_versions_) MixIn(known, version, [](const KnownDeviation&) { return true; });
+  for (const std::string& version : other_versions_) MixIn(known, version, [](const AcceptanceEntry&) { return true; });
   if (!old_kubelet_.empty()) {
-    MixIn(known, old_kubelet_, [](const KnownDeviation& bug) {
-      return DependsOnKubelet(conformance::BuiltinCatalogue().entries.at(bug.id));
+    MixIn(known, old_kubelet_, [](const AcceptanceEntry& bug) {
+      return DependsOnKubelet(conformance::BuiltinCatalogue().entries.at(bug.rule));
     });
   }
   return known;

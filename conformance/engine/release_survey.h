@@ -35,7 +35,7 @@ class ClusterRelease {
   // Why the kubelets are too old for the behaviour.
   std::optional<reports::Lack> Lacks(const conformance::Entry& entry) const;
   // Those of the API server's version, and those that the cluster's other releases may add.
-  std::vector<conformance::KnownDeviation> KnownBugs() const;
+  reports::AcceptanceEntries KnownBugs() const;
   // On a release that cannot be judged, a failure becomes inconclusive.
   void Reconsider(reports::TestResult& result) const;
   // Such a result prevents a pass.

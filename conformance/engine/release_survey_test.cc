@@ -9,7 +9,7 @@
 namespace kp::cli {
 namespace {
 
-using conformance::KnownDeviation;
+using reports::AcceptanceEntry;
 using reports::Outcome;
 
 const conformance::Entry& EntryNamed(const std::string& id) { return conformance::BuiltinCatalogue().entries.at(id); }
@@ -50,12 +50,13 @@ TEST(ClusterRelease, LeavesOutOnlyWhatAnOldKubeletLacks) {
 }
 
 TEST(ClusterRelease, ToleratesTheBugsOfAnEmulatedReleaseWithoutRequiringThem) {
-  const std::vector<KnownDeviation> own = conformance::BuiltinDeviations("1.34.3");
-  const std::vector<KnownDeviation> mixed = ClusterRelease("v1.34.3 serving 1.31 at h", {}).KnownBugs();
+  const reports::AcceptanceEntries own = conformance::BuiltinDeviations("1.34.3");
+  const reports::AcceptanceEntries mixed = ClusterRelease("v1.34.3 serving 1.31 at h", {}).KnownBugs();
   EXPECT_GT(mixed.size(), own.size());
-  for (const KnownDeviation& bug : mixed) {
-    EXPECT_TRUE(bug.pass == KnownDeviation::Pass::kUsual || std::ranges::count(own, bug.id, &KnownDeviation::id) > 0)
-        << bug.id;
+  for (const AcceptanceEntry& bug : mixed) {
+    EXPECT_TRUE(bug.if_stale == AcceptanceEntry::IfStale::kIgnore ||
+                std::ranges::count(own, bug.rule, &AcceptanceEntry::rule) > 0)
+        << bug.rule;
   }
   EXPECT_EQ(ClusterRelease("v1.34.3 at h", {"v1.34.3"}).KnownBugs().size(), own.size());
 }

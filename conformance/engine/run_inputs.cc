@@ -18,24 +18,23 @@ Status ExpectedFailures::Read(const ConformOptions& options, const conformance::
     if (!text.ok()) return text.status();
     auto list = conformance::ParseDeviations(path, *text, catalogue);
     if (!list.ok()) return list.status();
-    for (conformance::KnownDeviation& entry : *list) entries_.emplace_back(path, std::move(entry));
+    for (reports::AcceptanceEntry& entry : *list) entries_.emplace_back(path, std::move(entry));
   }
   return Status::Ok();
 }
 
-std::vector<conformance::KnownDeviation> ExpectedFailures::For(
-    const std::string& version, const ClusterRelease* release,
-    const std::function<void(const std::string&)>& say) const {
-  std::vector<conformance::KnownDeviation> expected;
+reports::AcceptanceEntries ExpectedFailures::For(const std::string& version, const ClusterRelease* release,
+                                                 const std::function<void(const std::string&)>& say) const {
+  reports::AcceptanceEntries expected;
   for (const auto& [path, entry] : entries_) {
-    if (conformance::AppliesTo(entry, version)) {
+    if (entry.AppliesTo(version)) {
       expected.push_back(entry);
     } else {
-      say(path + ": " + entry.id + " is expected to fail on " + entry.target + ", not on " + version);
+      say(path + ": " + entry.rule + " is expected to fail on " + entry.versions + ", not on " + version);
     }
   }
   if (!has_builtin_ || version.empty()) return expected;
-  for (conformance::KnownDeviation& entry :
+  for (reports::AcceptanceEntry& entry :
        release != nullptr ? release->KnownBugs() : conformance::BuiltinDeviations(version))
     expected.push_back(std::move(entry));
   return expected;

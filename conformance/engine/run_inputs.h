@@ -19,11 +19,11 @@ class ExpectedFailures {
   // The user's entries for a server of this version, and then the built-in ones unless they are replaced. `version` is
   // "" for a server of our own. `release` is null unless the cluster is a user's. `say` gets a line for each of the
   // user's entries that does not apply.
-  std::vector<conformance::KnownDeviation> For(const std::string& version, const ClusterRelease* release,
-                                               const std::function<void(const std::string&)>& say) const;
+  reports::AcceptanceEntries For(const std::string& version, const ClusterRelease* release,
+                                 const std::function<void(const std::string&)>& say) const;
 
  private:
-  std::vector<std::pair<std::string, conformance::KnownDeviation>> entries_;  // with their files
+  std::vector<std::pair<std::string, reports::AcceptanceEntry>> entries_;  // with their files
   bool has_builtin_ = true;
 };
 

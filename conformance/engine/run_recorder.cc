@@ -155,7 +155,7 @@ conformance::JobScheduler::Jobs RunRecorder::TestsToRepeat(const BackendHost& ho
     const PlannedJob& planned = plan_.jobs[index % plan_.jobs.size()];
     const reports::TestResult& result = run_.results[position];
     if (planned.host != &host || !IsWorthRepeating(result, repeats_inconclusive)) continue;
-    const bool is_listed = std::ranges::count(expected_, result.id, &conformance::KnownDeviation::id) > 0;
+    const bool is_listed = std::ranges::count(expected_, result.id, &reports::AcceptanceEntry::rule) > 0;
     if (!is_listed && !IsTolerated(result)) tests[index] = planned.entry;
   }
   if (tests.empty()) return tests;

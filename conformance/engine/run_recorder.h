@@ -74,7 +74,7 @@ class RunRecorder {
   Duration checkpoint_period_{};
   std::optional<ClusterRelease> release_;  // of a user's cluster
   ExpectedFailures lists_;
-  std::vector<conformance::KnownDeviation> expected_;
+  reports::AcceptanceEntries expected_;
   std::optional<RunBaseline> baseline_;
   std::vector<reports::TestResult> left_out_late_;  // by the tests themselves, on a user's cluster
   FaultTally faults_;

@@ -4,7 +4,6 @@
 #include <array>
 
 #include "conformance/guest/direct_call.h"
-#include "conformance/known_deviations.h"
 #include "conformance/trials/contradictions.h"
 #include "properties/checkers/kube/words.h"
 #include "reference/api/codecs/json.h"
@@ -58,8 +57,8 @@ ConfigMaps::ConfigMaps(Context& t, Plan plan, int names)
         reports::Inferred("mutating-admission", "a ConfigMap is stored with other data, as when admission changes it"));
   versions_.push_back(stored["metadata"]["resourceVersion"].str());
   const std::string release = ReadDirectly(t.cluster(), "/version")["gitVersion"].str();
-  has_inexact_lists_of_one_ = t.generation().tolerates_contradictions &&
-                              (release.empty() || HasVersion(ContradictionNamed(kInexactListOfOne).target, release));
+  has_inexact_lists_of_one_ =
+      t.generation().tolerates_contradictions && IsAcceptedContradiction(kInexactListOfOne, release);
 }
 
 void ConfigMaps::Check(const std::function<void(Client&)>& step, const std::vector<histories::Check>& checks) {

@@ -4,6 +4,7 @@
 
 #include "conformance/catalogue.h"
 #include "reference/api/codecs/json.h"
+#include "reports/acceptance.h"
 
 namespace kp::conformance {
 
@@ -27,10 +28,11 @@ const std::vector<Contradiction>& KnownContradictions() {
   return *kAll;
 }
 
-const Contradiction& ContradictionNamed(std::string_view name) {
+bool IsAcceptedContradiction(std::string_view name, std::string_view version) {
   const auto found = std::ranges::find(KnownContradictions(), name, &Contradiction::name);
   CHECK(found != KnownContradictions().end()) << "no contradiction is called " << name;
-  return *found;
+  const reports::AcceptanceEntry entry{.rule = found->name, .versions = found->target, .reason = found->observed};
+  return reports::FindAcceptance({&entry, 1}, {.rule = std::string(name)}, {.version = version}).is_accepted();
 }
 
 }  // namespace kp::conformance

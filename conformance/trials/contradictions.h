@@ -2,7 +2,7 @@
 //
 //   - name: quota-ignores-overhead              # by which the model refers to it
 //     model: properties/quota/admission
-//     target: "1.29-"                           # the releases that have it, as in known_deviations.h
+//     target: "1.29-"                           # the releases that have it, as in reports/version_range.h
 //     seen: "1.34.3, 1.37.3"                    # real releases on which the model has met it
 //     page: concepts/policy/resource-quotas/    # below https://kubernetes.io/docs/
 //     documented: What the text promises, in our own words.
@@ -33,7 +33,8 @@ struct Contradiction {
 };
 
 const std::vector<Contradiction>& KnownContradictions();
-// CHECKs that it exists.
-const Contradiction& ContradictionNamed(std::string_view name);
+// Returns true if a server of this version is known to have the contradiction, or if the version is unknown (""). The
+// contradiction must exist.
+bool IsAcceptedContradiction(std::string_view name, std::string_view version);
 
 }  // namespace kp::conformance

@@ -8,7 +8,6 @@
 
 #include "conformance/explanation.h"
 #include "conformance/fibers.h"
-#include "conformance/known_deviations.h"
 #include "conformance/trials/contradictions.h"
 #include "conformance/trials/counterexample.h"
 #include "fixtures/backends/cluster/waiting.h"
@@ -164,7 +163,7 @@ class ModelRun {
       // The bundled cluster calls itself the first patch of its release, but has the fixes of later ones.
       if (version_.ends_with(kBundledPatch)) version_.replace(version_.rfind('.'), std::string::npos, ".999");
     }
-    return HasVersion(ContradictionNamed(contradiction).target, version_);
+    return !version_.empty() && IsAcceptedContradiction(contradiction, version_);
   }
 
   // The first of the candidates that fails like the present failure. They are tried several at a time.

@@ -5,11 +5,11 @@
 
 #include "conformance/catalogue.h"
 #include "conformance/fibers.h"
-#include "conformance/known_deviations.h"
 #include "conformance/runner.h"
 #include "conformance/trials/contradictions.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
 #include "reference/api/codecs/yaml.h"
+#include "reports/version_range.h"
 
 namespace kp::conformance {
 namespace {
@@ -210,7 +210,7 @@ TEST(Contradictions, EachIsACompleteDraftAboutAModel) {
   for (const Contradiction& each : KnownContradictions()) {
     EXPECT_TRUE(names.insert(each.name).second) << each.name;
     EXPECT_TRUE(BuiltinCatalogue().entries.contains(each.model)) << each.name;
-    EXPECT_TRUE(HasVersion(each.target, each.seen.substr(0, each.seen.find(',')))) << each.name;
+    EXPECT_TRUE(reports::HasVersion(each.target, each.seen.substr(0, each.seen.find(',')))) << each.name;
     for (const std::string& text : {each.name, each.page, each.documented, each.observed, each.proposal}) {
       EXPECT_FALSE(text.empty()) << each.name;
     }

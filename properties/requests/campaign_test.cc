@@ -8,10 +8,14 @@
 namespace kp::requests {
 namespace {
 
+// Differences whose signatures begin with `known` are accepted.
 Tally CompareWith(const std::string& mutant, int seeds, const std::string& known = "") {
   TestServers servers(mutant);
   const Both<Subject> subjects = {Subject{.ns = "compared"}, Subject{.ns = "compared"}};
-  Player player(servers, subjects, *KnownDifferences::Parse(known));
+  Player player(servers, subjects, [&](const Exchange& exchange) {
+    const bool is_known = !known.empty() && Signature(exchange.request, exchange.differences).starts_with(known);
+    return is_known ? std::vector<std::string>{"forced"} : std::vector<std::string>();
+  });
   EXPECT_TRUE(player.Begin().ok());
   EXPECT_FALSE(player.collected()) << "no garbage collector works here";
   CampaignOptions options{.seeds = seeds, .draw = [](uint64_t seed) { return Draw(seed, {}); }};
@@ -59,7 +63,7 @@ INSTANTIATE_TEST_SUITE_P(Mutants, CampaignFinds,
 
 // From there on the servers hold different objects, and watches tell of them.
 TEST(Campaign, AKnownDifferenceEndsItsSequence) {
-  const std::string known = "- {difference: 'PATCH object application/apply-patch+yaml: *', reason: forced}";
+  const std::string known = "PATCH object application/apply-patch+yaml: ";
   const Tally tally = CompareWith("apply-always-forces", 60, known);
   EXPECT_EQ(Show(tally), "");
   EXPECT_GT(tally.known.at("forced"), 2);

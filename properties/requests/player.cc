@@ -153,7 +153,7 @@ bool Player::SameState(Run& run) {
 // A known difference ends the sequence where the servers hold different objects from then on.
 bool Player::Judge(Run& run, Exchange exchange) {
   if (exchange.differences.empty()) return true;
-  const std::vector<std::string> reasons = known_.Explain(exchange.request, exchange.differences, exchange.answers[0]);
+  const std::vector<std::string> reasons = explain_(exchange);
   if (reasons.empty()) {
     run.outcome.difference = std::move(exchange);
     return false;

@@ -1,6 +1,7 @@
 // Sends a sequence of requests to two servers, in a namespace of its own, and finds the first answer that differs.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -36,8 +37,11 @@ constexpr std::string_view kComparisonLabel = "kubeproof.dev/comparison";
 
 class Player {
  public:
-  Player(Servers& servers, const Both<Subject>& subjects, KnownDifferences known)
-      : servers_(servers), subjects_(subjects), known_(std::move(known)) {}
+  // Returns the reasons why all differences of an exchange are accepted, or none if any is not.
+  using Explainer = std::function<std::vector<std::string>(const Exchange&)>;
+
+  Player(Servers& servers, const Both<Subject>& subjects, Explainer explain)
+      : servers_(servers), subjects_(subjects), explain_(std::move(explain)) {}
 
   // Makes a namespace on each; servers that know no namespaces need none.
   Status Begin();
@@ -68,7 +72,7 @@ class Player {
 
   Servers& servers_;
   const Both<Subject> subjects_;
-  const KnownDifferences known_;
+  const Explainer explain_;
   bool collected_ = false;
   Both<bool> made_ = {false, false};  // the namespaces
   Both<GivenNames> given_;

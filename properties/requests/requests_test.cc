@@ -277,43 +277,6 @@ TEST(Difference, NamesThePlaces) {
   EXPECT_TRUE(found[1].values[1].is_null());
 }
 
-TEST(KnownDifferences, MustExplainEveryPlace) {
-  const Result<KnownDifferences> known = KnownDifferences::Parse(
-      "- {request: 'GET /*', at: [body.message, 'body.details*'], second: 'no*', reason: other words}");
-  ASSERT_TRUE(known.ok()) << known.status().ToString();
-  const Request get{.path = "/a"};
-  const auto explained = [&](const Request& request, const std::vector<Difference>& differences) {
-    return !known->Explain(request, differences).empty();
-  };
-  EXPECT_TRUE(explained(get, {{"body.message", {"x", "none"}}, {"body.details.name", {"x", "not"}}}));
-  EXPECT_FALSE(explained(get, {{"body.message", {"x", "none"}}, {"code", {400, 404}}}));
-  EXPECT_FALSE(explained(get, {{"body.message", {"x", "other"}}}));
-  EXPECT_FALSE(explained({.method = "PUT", .path = "/a"}, {{"body.message", {"x", "none"}}}));
-  EXPECT_FALSE(KnownDifferences::Parse("- {request: x, at: y}").ok()) << "no reason";
-}
-
-TEST(KnownDifferences, MayBeNamedAsTheyAreShown) {
-  const Request patch{.method = "PATCH", .path = "/a", .content_type = "application/merge-patch+json"};
-  const std::vector<Difference> differences = {{"code", {409, 200}}, {"body.kind", {"Status", "ConfigMap"}}};
-  const std::string entry = "- {difference: '" + Signature(patch, differences) + "', reason: forced}";
-  const Result<KnownDifferences> known = KnownDifferences::Parse(entry);
-  ASSERT_TRUE(known.ok()) << known.status().ToString();
-  EXPECT_EQ(known->Explain(patch, differences), std::vector<std::string>{"forced"});
-  EXPECT_TRUE(known->Explain(patch, {{"code", {409, 422}}}).empty());
-  for (const char* part : {"request: a, at: b", "request: a", "at: b", "first: a", "request: true"}) {
-    EXPECT_FALSE(KnownDifferences::Parse("- {difference: x, reason: both, " + std::string(part) + "}").ok()) << part;
-  }
-}
-
-TEST(KnownDifferences, MayDependOnTheWholeAnswer) {
-  const Result<KnownDifferences> known =
-      KnownDifferences::Parse(R"(- {request: "*", at: "*", answer: '*"gone":true*', reason: it goes})");
-  ASSERT_TRUE(known.ok()) << known.status().ToString();
-  const std::vector<Difference> differences = {{"body.a", {1, 2}}};
-  EXPECT_FALSE(known->Explain({}, differences, Json(R"({"body":{"gone":true}})")).empty());
-  EXPECT_TRUE(known->Explain({}, differences, Json(R"({"body":{"gone":false}})")).empty());
-}
-
 TEST(MatchesWildcards, TakesAnyTextForAStar) {
   EXPECT_TRUE(MatchesWildcards("a*c*", "abbcd"));
   EXPECT_TRUE(MatchesWildcards("*bc", "abcbc"));

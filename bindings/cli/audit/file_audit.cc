@@ -48,7 +48,7 @@ Status ReadAccepted(const std::string& given) {
   if (Status read = uses_default ? LoadAcceptedFindings(kAcceptedFile) : Status::Ok(); !read.ok()) return read;
   std::vector<std::string> rules;
   for (const auto& [rule, meaning] : charts::FindingKinds()) rules.push_back(rule);
-  for (const reports::Acceptance::Entry& entry : AcceptedFindings().entries()) {
+  for (const reports::AcceptanceEntry& entry : AcceptedFindings().entries()) {
     const std::string meant = ClosestName(entry.rule, rules);
     if (entry.rule.find('*') != std::string::npos || meant.starts_with(entry.rule) || entry.rule.starts_with(meant))
       continue;

@@ -217,12 +217,7 @@ std::string SettingsOf(const HuntOperatorFlags& wanted) {
   const auto flag = [](const std::string& name, const std::vector<std::string>& values) {
     return Join(values, ",").empty() ? "" : " --" + name + " " + Join(values, ",");
   };
-  std::vector<std::string> accepted;
-  for (const reports::Acceptance::Entry& entry : hunt.hunted.acceptance.entries()) {
-    if (entry.has_expired) continue;
-    accepted.push_back(entry.words.empty() ? Join({entry.rule, entry.object, entry.field, entry.check}, " ")
-                                           : entry.words);
-  }
+  const std::vector<std::string> accepted = hunt.hunted.acceptance.Conditions();
   std::vector<std::string> command = {"--"};
   command.append_range(hunt.hunted.release.command);
   // A chart may render random values, so only its name is a setting.

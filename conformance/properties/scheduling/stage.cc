@@ -4,10 +4,10 @@
 
 #include "conformance/behaviours/nodes/nodes.h"
 #include "conformance/behaviours/scheduling/priority_class.h"
-#include "conformance/known_deviations.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/base/strings.h"
+#include "reports/version_range.h"
 
 namespace kp::conformance::scheduling {
 namespace {
@@ -93,7 +93,7 @@ bool IsBundledOr(Context& t, std::string_view releases) {
   const auto response = t.Raw("GET", "/version");
   const Result<Value> body = api::ParseJson(response.ok() ? response->body : "");
   const std::string version = body.ok() ? (*body)["gitVersion"].str() : "";
-  return version.ends_with("+kubeproof") || HasVersion(releases, version);
+  return version.ends_with("+kubeproof") || reports::HasVersion(releases, version);
 }
 
 World::World(Context& t, const WorldOptions& options)

@@ -271,7 +271,7 @@ std::set<std::string> KnownFailures(Context& t) {
   const Result<Value> body = api::ParseJson(response.ok() ? response->body : "");
   if (!body.ok()) t.Inconclusive("the server does not tell its version");
   std::set<std::string> ids;
-  for (const KnownDeviation& each : BuiltinDeviations((*body)["gitVersion"].AsString())) ids.insert(each.id);
+  for (const auto& each : BuiltinDeviations((*body)["gitVersion"].AsString())) ids.insert(each.rule);
   return ids;
 }
 

@@ -4,16 +4,14 @@
 #include <optional>
 #include <utility>
 
-#include "conformance/compare/comparison_claim.h"
-#include "bindings/cli/judging_flags.h"
 #include "fixtures/install/manifests.h"
 #include "fixtures/options/flags.h"
 #include "fixtures/user/files/bounded_read.h"
 #include "properties/requests/fields/samples.h"
 #include "properties/requests/fields/sweep.h"
-#include "reference/api/codecs/yaml.h"
 #include "reference/api/codecs/yaml_files.h"
 #include "reference/base/strings.h"
+#include "reports/replay_command.h"
 
 namespace kp::cli {
 namespace {
@@ -24,7 +22,7 @@ Result<std::string> Text(runtime::Disk& disk, const std::string& path) {
 
 Status Invalid(const std::string& what) { return {Code::kInvalidArgument, what}; }
 
-Status CheckOnly(const CompareOptions& options, CompareInputs& inputs) {
+Status CheckOnly(const CompareOptions& options, SequenceOptions& inputs) {
   // A drawn sequence ends with a list of what is there.
   const size_t size = options.requests.empty() ? static_cast<size_t>(options.steps) + 1 : inputs.sequence.size();
   for (const std::string& word : options.only) {
@@ -36,17 +34,6 @@ Status CheckOnly(const CompareOptions& options, CompareInputs& inputs) {
     inputs.only.push_back(static_cast<size_t>(*index));
   }
   return {};
-}
-
-std::string ForShell(const std::string& word) {
-  constexpr std::string_view kPlain = "_-./,:=@%+";
-  const bool plain = std::ranges::all_of(word, [&](unsigned char c) {
-    return std::isalnum(c) != 0 || kPlain.find(static_cast<char>(c)) != std::string_view::npos;
-  });
-  if (plain && !word.empty()) return word;
-  std::string quoted = "'";
-  for (const char c : word) quoted += c == '\'' ? "'\\''" : std::string(1, c);
-  return quoted + "'";
 }
 
 // Checks that each flag belongs to the mode.
@@ -115,7 +102,7 @@ Result<std::vector<api::Value>> ObjectsForFields(runtime::Disk& disk, const Comp
 }
 
 std::string Flag(std::string_view flag, const std::string& value) {
-  return value.empty() ? "" : " --" + std::string(flag) + " " + ForShell(value);
+  return value.empty() ? "" : " --" + std::string(flag) + " " + reports::ShellWord(value);
 }
 
 std::string CommandWithServers(const CompareOptions& options) {
@@ -125,23 +112,7 @@ std::string CommandWithServers(const CompareOptions& options) {
          Flag("with-context", options.contexts[1]);
 }
 
-// The file of --known has the format of --accept, or its own, which can also name requests and answers.
-Result<requests::KnownDifferences> ParseKnown(std::string_view text, WallTime now) {
-  const Result<api::Value> list = api::ParseYaml(text);
-  if (!list.ok() || !(*list)[0].Has("finding")) return requests::KnownDifferences::Parse(text);
-  const Result<reports::Acceptance> acceptance = reports::Acceptance::Parse(text, {.now = now});
-  if (!acceptance.ok()) return acceptance.status();
-  requests::KnownDifferences known;
-  known.Add(
-      [entries = *acceptance](std::string_view signature) { return entries.ReasonFor(DifferenceWith(signature)); });
-  return known;
-}
-
 }  // namespace
-
-std::string AboutFile(const std::string& file, const Status& status) {
-  return status.message().find(file) != std::string::npos ? status.message() : file + ": " + status.message();
-}
 
 Result<CompareOptions> ParseCompareOptions(int argc, char** argv) {
   CompareOptions options;
@@ -192,26 +163,32 @@ Result<CompareOptions> ParseCompareOptions(int argc, char** argv) {
   return options;
 }
 
-Result<CompareInputs> ReadCompareInputs(runtime::Disk& disk, const CompareOptions& options, WallTime now) {
-  CompareInputs inputs;
+Result<ComparisonOptions> ReadComparisonOptions(runtime::Disk& disk, const CompareOptions& options, WallTime now) {
+  ComparisonOptions comparison{
+      .sequences = {.kinds = options.kind, .seed = options.seed, .seeds = options.seeds, .steps = options.steps}};
+  for (size_t side : {0, 1}) {
+    const std::string& file = options.kubeconfigs[side];
+    const std::string& context = options.contexts[side];
+    const std::string& started = options.started[side];
+    comparison.servers[side] = {.name = context.empty() ? file : file + " (" + context + ")",
+                                .kubeconfig = started.empty() ? file : started,
+                                .context = context,
+                                .is_temporary = !started.empty()};
+  }
   const auto about = [](const std::string& file, const Status& status) { return Invalid(AboutFile(file, status)); };
-  Result<std::string> known = Text(disk, options.known);
+  const Result<std::string> yaml = Text(disk, options.known);
+  Result<KnownDifferences> known = yaml.ok() ? ParseKnownDifferences(*yaml, now) : yaml.status();
   if (!known.ok()) return about(options.known, known.status());
-  Result<requests::KnownDifferences> differences = ParseKnown(*known, now);
-  if (!differences.ok()) return about(options.known, differences.status());
-  inputs.known = *std::move(differences);
-  // A sequence ends at its first difference that is not known, so an accepted one would hide the later ones.
-  inputs.known.Add([](std::string_view signature) {
-    reports::Finding finding = DifferenceWith(signature);
-    AcceptedFindings().Mark(finding);
-    return finding.accepted;
-  });
+  comparison.known = *std::move(known);
   if (options.fields) {
     Result<std::vector<api::Value>> objects = ObjectsForFields(disk, options);
     if (!objects.ok()) return objects.status();
-    inputs.objects = *std::move(objects);
-    return inputs;
+    comparison.fields = {.objects = *std::move(objects), .store_cluster_scoped = options.allow_disruptive};
+    if (!options.phases.empty()) comparison.fields.phases = {options.phases.begin(), options.phases.end()};
+    if (!options.field.empty()) comparison.fields.field = options.field;
+    return comparison;
   }
+  SequenceOptions& inputs = comparison.sequences;
   Result<std::string> manifest = Text(disk, options.manifest);
   Result<api::Value> object = manifest.ok() ? api::ParseYamlFile(*manifest) : manifest.status();
   if (!object.ok()) return about(options.manifest, object.status());
@@ -227,10 +204,11 @@ Result<CompareInputs> ReadCompareInputs(runtime::Disk& disk, const CompareOption
     inputs.sequence = *std::move(sequence);
   }
   if (Status only = CheckOnly(options, inputs); !only.ok()) return only;
-  return inputs;
+  return comparison;
 }
 
-std::string CommandOf(const CompareOptions& options, const CompareInputs& inputs, const requests::Reproducer& finding) {
+std::string CommandOf(const CompareOptions& options, const std::vector<size_t>& only,
+                      const requests::Reproducer& finding) {
   std::string text = CommandWithServers(options);
   const auto add = [&](std::string_view flag, const std::string& value) { text += Flag(flag, value); };
   add("kind", options.kind);
@@ -241,7 +219,7 @@ std::string CommandOf(const CompareOptions& options, const CompareInputs& inputs
   if (drawn && options.steps != CompareOptions().steps) add("steps", std::to_string(options.steps));
   if (drawn) add("seed", std::to_string(finding.seed));
   std::vector<std::string> kept;
-  for (size_t index : finding.kept) kept.push_back(std::to_string(inputs.only.empty() ? index : inputs.only[index]));
+  for (size_t index : finding.kept) kept.push_back(std::to_string(only.empty() ? index : only[index]));
   add("only", Join(kept, ","));
   return text;
 }

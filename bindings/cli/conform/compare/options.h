@@ -5,9 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "properties/requests/campaign.h"
-#include "properties/requests/fields/agreement.h"
-#include "reference/runtime/env.h"
+#include "conformance/compare/comparison.h"
 
 namespace kp::cli {
 
@@ -38,21 +36,12 @@ struct CompareOptions {
 // kInvalidArgument says what is wrong with them.
 Result<CompareOptions> ParseCompareOptions(int argc, char** argv);
 
-// The files, read.
-struct CompareInputs {
-  requests::KnownDifferences known;
-  api::Value manifest;
-  requests::Sequence sequence;  // of --requests
-  std::vector<size_t> only;
-  std::vector<api::Value> objects;  // for --fields
-};
-Result<CompareInputs> ReadCompareInputs(runtime::Disk& disk, const CompareOptions& options, WallTime now);
+// Returns the options of the engine, with the contents of the files that the flags name.
+Result<ComparisonOptions> ReadComparisonOptions(runtime::Disk& disk, const CompareOptions& options, WallTime now);
 
 // The command that shows a finding again, for a shell.
-std::string CommandOf(const CompareOptions& options, const CompareInputs& inputs, const requests::Reproducer& finding);
+std::string CommandOf(const CompareOptions& options, const std::vector<size_t>& only,
+                      const requests::Reproducer& finding);
 std::string CommandOf(const CompareOptions& options, const requests::Trial& trial);
-
-// "cannot read FILE" as it is, all else behind the file's name.
-std::string AboutFile(const std::string& file, const Status& status);
 
 }  // namespace kp::cli

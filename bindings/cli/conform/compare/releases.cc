@@ -9,7 +9,7 @@ namespace kp::cli {
 
 Result<std::vector<std::unique_ptr<fixtures::Cluster>>> StartReleases(CompareOptions& options) {
   std::vector<std::unique_ptr<fixtures::Cluster>> clusters;
-  if (!options.starts_releases) return clusters;
+  if (!options.starts_releases || options.dry_run) return clusters;
   // Both are looked up before either starts, so that a mistake is reported at once.
   std::vector<fixtures::StockRelease> releases;
   for (const std::string& wanted : options.kubeconfigs) {
