@@ -1,7 +1,6 @@
 # Histories and their checkers, and the properties of the bundled components.
 kp_folder(properties SPEED LIGHT)
 kp_folder(properties/history)
-kp_folder(properties/generators)
 kp_folder(properties/linearizability)
 kp_folder(properties/checkers)
 if(TARGET kp_properties_checkers_test)

@@ -60,7 +60,6 @@ Result<Measures> BenchDns(const BenchOptions& options);
 Result<Measures> BenchScheduler(const BenchOptions& options);
 Result<Measures> BenchRun(const BenchOptions& options);
 Result<Measures> BenchStore(const BenchOptions& options);
-Result<Measures> BenchGenerators(const BenchOptions& options);
 Result<Measures> BenchCheck(const BenchOptions& options);
 Result<Measures> BenchApi(const BenchOptions& options);
 Result<Measures> BenchCustom(const BenchOptions& options);

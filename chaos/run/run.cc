@@ -1,8 +1,9 @@
 #include "chaos/run/run.h"
 
+#include <optional>
+
 #include "chaos/faults/await_healthy.h"
 #include "chaos/run/driver.h"
-#include "chaos/run/generator_source.h"
 #include "chaos/run/live_checker.h"
 #include "chaos/run/workload_source.h"
 #include "properties/workloads/key_space.h"
@@ -25,14 +26,9 @@ Result<RunResult> Run(fixtures::Cluster& cluster, const RunOptions& options) {
     return (!judge || judge->Accepts(events)) && (!options.observe || options.observe(events));
   };
   Driver driver(cluster, {.clients = options.clients, .open = options.workload.open, .observe = observe}, injector);
-  if (options.generator) {
-    GeneratorSource generated(*options.generator, options.clients, options.seed);
-    driver.Play(generated);
-  } else {
-    WorkloadSource load(options.workload, {.time = options.time, .rate = options.rate, .faults = options.faults},
-                        options.seed);
-    driver.Play(load);
-  }
+  WorkloadSource load(options.workload, {.time = options.time, .rate = options.rate, .faults = options.faults},
+                      options.seed);
+  driver.Play(load);
   Series heal(kNemesisThread, {history::Event{.function = "heal"}});
   driver.Play(heal);
   if (!driver.stopped()) {

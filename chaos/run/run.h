@@ -10,14 +10,12 @@
 
 #include <functional>
 #include <map>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "chaos/faults/fault_spec.h"
 #include "chaos/faults/injector.h"
 #include "fixtures/backends/cluster/cluster.h"
-#include "properties/generators/generator.h"
 #include "properties/history/operation.h"
 #include "properties/workloads/workload.h"
 
@@ -31,8 +29,6 @@ struct RunOptions {
   double rate = 0;      // operations per second of all clients; 0: as fast as they are answered
   uint64_t seed = 1;
   Duration recovery = 60s;  // how long a healed cluster may take until it answers
-  // What clients and the nemesis do, in place of the workload's own operations, the faults, the time and the rate.
-  std::optional<generators::Generator> generator;
   // Ends the run where the workload's checkers see that it is bad.
   bool until_bad = false;
   // Asked after each event, the last one. False ends the run there.

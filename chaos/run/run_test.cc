@@ -134,20 +134,6 @@ TEST(Run, EqualSeedsGiveEqualRecordings) {
   EXPECT_NE(first, text(4));
 }
 
-TEST(Run, AGeneratorMayTakeThePlaceOfAWorkload) {
-  fixtures::SimCluster cluster({.members = 3, .store_only = true});
-  ASSERT_TRUE(cluster.AwaitReady());
-  const auto result = chaos::Run(
-      cluster,
-      {.workload = *workloads::FindWorkload("register"), .clients = 2, .generator = generators::Call("write", 7, 0)});
-  ASSERT_TRUE(result.ok()) << result.status().ToString();
-  EXPECT_EQ(result->events.front().function, "write");
-  // The last reads see it.
-  EXPECT_TRUE(std::ranges::any_of(result->events, [](const Event& event) {
-    return event.type == EventType::kOk && event.function == "read" && event.value == api::Value(7);
-  }));
-}
-
 TEST(Run, AnObserverStopsItAtOnce) {
   const RunResult result = Simulate({.observe = [](const auto& events) { return events.size() < 100; }});
   EXPECT_TRUE(result.stopped);

@@ -1,4 +1,4 @@
-// Where the operations of a run come from: a generator, or the replay of an earlier run.
+// Where the operations of a run come from: a workload, or the replay of an earlier run.
 #pragma once
 
 #include <vector>

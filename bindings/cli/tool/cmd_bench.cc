@@ -47,7 +47,6 @@ constexpr Bench kBenches[] = {{"up", BenchUp},
                               {"custom", BenchCustom},
                               {"envtest", BenchEnvtest},
                               {"cel", BenchCel},
-                              {"generators", BenchGenerators},
                               {"traffic", BenchTraffic},
                               {"chaos", BenchChaos}};
 
