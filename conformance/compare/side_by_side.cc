@@ -4,8 +4,8 @@
 #include <map>
 #include <utility>
 
-#include "fixtures/counted.h"
 #include "conformance/compare/columns.h"
+#include "fixtures/counted.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::cli {
