@@ -8,17 +8,14 @@ import contextlib
 import json
 import os
 import platform
-import shutil
 import subprocess
 import sys
-import tempfile
 from typing import Any
 
 sys.dont_write_bytecode = True
 from harness.cluster import Cluster  # noqa: E402
-from harness.containerd import Containerd, Skipped, User, write_image  # noqa: E402
-from harness.kubectl import find_programs  # noqa: E402
-from harness.script import argument_parser, not_run  # noqa: E402
+from harness.containerd import Containerd, User, prerequisites, write_image  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 IMAGE = "docker.io/library/agent:1"
@@ -95,22 +92,10 @@ def check(program: str, kubectl: str, containerd: Containerd) -> None:
 def main() -> int:
     parser = argument_parser()
     program = os.path.realpath(parser.parse_args().kubeproof)
-    kubectls = find_programs(os.path.join(os.path.dirname(program), "kubectl-of-debian"))
-    folder = tempfile.mkdtemp(prefix="containerd-test-")
-    try:
-        if os.geteuid() != 0:
-            raise Skipped("containerd needs root")
-        if not kubectls or not all(map(shutil.which, ("containerd", "ctr", "runc", "busybox", "iptables"))):
-            raise Skipped("the packages containerd, runc, busybox-static, iptables and kubernetes-client have what it "
-                          "needs")
-        with contextlib.ExitStack() as stack:
-            containerd = Containerd(folder)
-            stack.callback(containerd.end)
-            check(program, kubectls[-1].path, containerd)
-    except Skipped as why:
-        not_run(str(why))
-    finally:
-        shutil.rmtree(folder, ignore_errors=True)
+    with prerequisites(program) as (kubectl, folder), contextlib.ExitStack() as stack:
+        containerd = Containerd(folder)
+        stack.callback(containerd.end)
+        check(program, kubectl, containerd)
     return 0
 
 

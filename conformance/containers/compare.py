@@ -11,11 +11,9 @@ import io
 import json
 import os
 import re
-import shutil
 import subprocess
 import sys
 import tarfile
-import tempfile
 from typing import Any
 
 import yaml
@@ -23,9 +21,7 @@ import yaml
 sys.dont_write_bytecode = True
 FOLDER = os.path.dirname(os.path.abspath(__file__))
 from harness.cluster import Cluster  # noqa: E402
-from harness.containerd import Containerd, Node, Skipped  # noqa: E402
-from harness.kubectl import find_programs  # noqa: E402
-from harness.script import not_run  # noqa: E402
+from harness.containerd import Containerd, Node, prerequisites  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 TESTPOD = "kubeproof/testpod"
@@ -217,19 +213,8 @@ def run(program: str, kubectl: str, folder: str, chosen: list[str]) -> int:
 
 def main() -> int:
     program = os.path.realpath(sys.argv[1])
-    kubectls = find_programs(os.path.join(os.path.dirname(program), "kubectl-of-debian"))
-    folder = tempfile.mkdtemp(prefix="containers-")
-    try:
-        if os.geteuid() != 0:
-            raise Skipped("containerd needs root")
-        if not kubectls or not all(map(shutil.which, ("containerd", "ctr", "runc", "busybox", "iptables"))):
-            raise Skipped("the packages containerd, runc, busybox-static, iptables and kubernetes-client have what it "
-                          "needs")
-        return run(program, kubectls[-1].path, folder, sys.argv[2:])
-    except Skipped as why:
-        not_run(str(why))
-    finally:
-        shutil.rmtree(folder, ignore_errors=True)
+    with prerequisites(program) as (kubectl, folder):
+        return run(program, kubectl, folder, sys.argv[2:])
 
 
 if __name__ == "__main__":

@@ -6,19 +6,15 @@ cluster use it. Exits with 77 where that cannot run.
 """
 import contextlib
 import os
-import shutil
 import signal
 import subprocess
 import sys
-import tempfile
 import time
 import urllib.request
 
 sys.dont_write_bytecode = True
 from harness.cluster import Cluster  # noqa: E402
-from harness.containerd import IDLE_IMAGE, IMAGE, Containerd, Node, Skipped, User  # noqa: E402
-from harness.kubectl import find_programs  # noqa: E402
-from harness.script import not_run  # noqa: E402
+from harness.containerd import IDLE_IMAGE, IMAGE, Containerd, Node, User, prerequisites  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 
@@ -178,19 +174,8 @@ def run(program: str, kubectl: str, folder: str):
 
 def main() -> int:
     program = os.path.realpath(sys.argv[1])
-    kubectls = find_programs(os.path.join(os.path.dirname(program), "kubectl-of-debian"))
-    folder = tempfile.mkdtemp(prefix="containerd-test-")
-    try:
-        if os.geteuid() != 0:
-            raise Skipped("containerd needs root")
-        if not kubectls or not all(map(shutil.which, ("containerd", "ctr", "runc", "busybox", "iptables"))):
-            raise Skipped("the packages containerd, runc, busybox-static, iptables and kubernetes-client have what it "
-                          "needs")
-        run(program, kubectls[-1].path, folder)
-    except Skipped as why:
-        not_run(str(why))
-    finally:
-        shutil.rmtree(folder, ignore_errors=True)
+    with prerequisites(program) as (kubectl, folder):
+        run(program, kubectl, folder)
     return 0
 
 
