@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "chaos/shrink/reduce.h"
+#include "properties/shrink/minimize.h"
 
 namespace kp::chaos {
 namespace {
@@ -78,8 +78,7 @@ class Shrinker {
     std::set<int64_t> all;
     for (const Event& step : replay_.steps) all.insert(group_of(step));
     all.erase(kNoGroup);
-    int rounds = budget_;
-    Reduce<int64_t>(
+    shrink::Minimize<int64_t>(
         {all.begin(), all.end()},
         [&](const std::vector<int64_t>& kept) {
           Steps steps;
@@ -89,7 +88,7 @@ class Shrinker {
           }
           return TrySteps(std::move(steps));
         },
-        rounds);
+        budget_);
   }
 
   // A fault with its end.
@@ -110,11 +109,7 @@ class Shrinker {
     DropGroups([](const Event& step) { return step.process < 0 ? kNoGroup : step.process; });
   }
 
-  void DropOperations() {
-    int rounds = budget_;
-    Reduce<Event>(
-        replay_.steps, [&](const Steps& steps) { return TrySteps(steps); }, rounds);
-  }
+  void DropOperations() { shrink::Minimize(replay_.steps, std::bind_front(&Shrinker::TrySteps, this), budget_); }
 
   void DropMembers() {
     for (const int members : {1, 3}) {

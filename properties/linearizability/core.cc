@@ -6,6 +6,7 @@
 #include "properties/linearizability/explain.h"
 #include "properties/linearizability/restart.h"
 #include "properties/linearizability/search.h"
+#include "properties/shrink/minimize.h"
 
 namespace kp::linearizability {
 
@@ -229,27 +230,23 @@ class Shrinker {
     return verdict;
   }
 
-  // Halves first, then quarters ..., at last one by one until nothing gives.
+  // Relaxes as many items as leave the history illegal.
   void Relax(Relaxation relaxation) {
     std::vector<Item*> left;
     for (Item& item : items_) {
       const bool early = relaxation == Relaxation::kEarlier && item.open && !item.weakened;
       if ((!item.IsOptional() || early) && !item.Field(relaxation)) left.push_back(&item);
     }
-    for (size_t chunk = std::max<size_t>(left.size() / 2, 1);; chunk = std::max<size_t>(chunk / 2, 1)) {
-      std::vector<Item*> kept;
-      for (size_t from = 0; from < left.size(); from += chunk) {
-        const std::vector<Item*> part(left.begin() + static_cast<ptrdiff_t>(from),
-                                      left.begin() + static_cast<ptrdiff_t>(std::min(from + chunk, left.size())));
-        for (Item* item : part) item->Field(relaxation) = true;
-        if (!Ended() && Judge().answer == Answer::kIllegal) continue;
-        for (Item* item : part) item->Field(relaxation) = false;
-        kept.insert(kept.end(), part.begin(), part.end());
-      }
-      const bool changed = kept.size() != left.size();
-      left = std::move(kept);
-      if (Ended() || (chunk == 1 && !changed)) return;
+    const auto relax_all_but = [&](const std::vector<Item*>& strict) {
+      for (Item* item : left) item->Field(relaxation) = true;
+      for (Item* item : strict) item->Field(relaxation) = false;
+    };
+    shrink::Minimizer minimizer(left);
+    while (!minimizer.done() && !Ended()) {
+      relax_all_but(minimizer.Candidate());
+      minimizer.Report(Judge().answer == Answer::kIllegal);
     }
+    relax_all_but(minimizer.items());
   }
 
   std::vector<size_t> Without(Item& item) {

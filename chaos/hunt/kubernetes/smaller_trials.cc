@@ -3,43 +3,56 @@
 #include <algorithm>
 #include <map>
 
+#include "properties/shrink/minimize.h"
+
 namespace kp::hunt {
 namespace {
 
-constexpr int kMostCrashes = 8;
+constexpr int kMostVariants = 30;
 
-// Returns the same object, with each single value of its spec as an edit.
-Subject WithFieldsAsEdits(const Subject& subject) {
-  Subject lifted = subject;
-  for (const api::Member& field : subject.manifest["spec"].members()) {
-    if (field.value.is_object() || field.value.is_array()) continue;
-    lifted.manifest = lifted.manifest.Without({"spec", field.key.text()});
-    lifted.edits.insert(lifted.edits.begin(), api::Value().With({"spec", field.key.text()}, field.value));
+// Returns the parts of each object, and finally the steps that name no object.
+std::vector<std::vector<Part>> PartsByObject(const Trial& trial) {
+  std::vector<std::vector<Part>> groups(trial.objects.size() + 1);
+  for (size_t index = 0; index < trial.steps.size(); ++index) {
+    const Step& step = trial.steps[index];
+    if (step.verb != Verb::kWait) (step.NamesObject() ? groups[step.target] : groups.back()).push_back({{}, index});
   }
-  return lifted;
+  for (size_t object = 0; object < trial.objects.size(); ++object) {
+    for (size_t edit = 0; edit < trial.objects[object].edits.size(); ++edit) groups[object].push_back({object, edit});
+  }
+  std::erase_if(groups, std::ranges::empty);
+  return groups;
+}
+
+std::vector<Part> Joined(const std::vector<std::vector<Part>>& groups) {
+  std::vector<Part> parts;
+  for (const std::vector<Part>& group : groups) parts.append_range(group);
+  return parts;
+}
+
+// Afterwards, each scalar field of its spec is an edit.
+void TurnFieldsIntoEdits(Subject& subject) {
+  const api::Value spec = subject.manifest["spec"];
+  for (const api::Member& field : spec.members()) {
+    if (field.value.is_object() || field.value.is_array()) continue;
+    subject.manifest = subject.manifest.Without({"spec", field.key.text()});
+    subject.edits.insert(subject.edits.begin(), api::Value().With({"spec", field.key.text()}, field.value));
+  }
 }
 
 }  // namespace
 
-std::vector<Part> PartsOf(const Trial& trial) {
-  std::vector<Part> parts;
-  for (size_t step = 0; step < trial.steps.size(); ++step) {
-    if (trial.steps[step].verb != Verb::kWait) parts.push_back({std::nullopt, step});
-  }
-  for (size_t object = 0; object < trial.objects.size(); ++object) {
-    for (size_t edit = 0; edit < trial.objects[object].edits.size(); ++edit) parts.push_back({object, edit});
-  }
-  return parts;
-}
+std::vector<Part> PartsOf(const Trial& trial) { return Joined(PartsByObject(trial)); }
 
-Trial WithoutParts(Trial trial, const std::vector<Part>& parts) {
-  for (size_t i = parts.size(); i-- > 0;) {  // from the back, because erasing an edit moves those after it
-    const Part& part = parts[i];
-    if (part.object) {
-      std::vector<api::Value>& edits = trial.objects[*part.object].edits;
-      edits.erase(edits.begin() + static_cast<ptrdiff_t>(part.index));
+Trial WithOnly(Trial trial, const std::vector<Part>& parts) {
+  const Trial whole = trial;
+  std::ranges::fill(trial.steps, Step());
+  for (Subject& subject : trial.objects) subject.edits.clear();
+  for (const auto& [object, index] : parts) {
+    if (object) {
+      trial.objects[*object].edits.push_back(whole.objects[*object].edits[index]);
     } else {
-      trial.steps[part.index] = {};
+      trial.steps[index] = whole.steps[index];
     }
   }
   return trial;
@@ -84,39 +97,11 @@ Trial Compacted(const Trial& trial) {
 }
 
 Trial ShrinkInTurn(Trial trial, const std::function<bool(const Trial&)>& crashes) {
-  const auto drop = [&](const std::function<bool(const Part&)>& is_dropped) {
-    std::vector<Part> parts = PartsOf(trial);
-    std::erase_if(parts, std::not_fn(is_dropped));
-    Trial variant = WithoutParts(trial, parts);
-    if (parts.empty() || !crashes(variant)) return false;
-    trial = std::move(variant);
-    return true;
-  };
-  const auto is_named = [&trial](size_t object) {
-    return std::ranges::any_of(trial.steps,
-                               [object](const Step& step) { return step.NamesObject() && step.target == object; });
-  };
-  // The large cuts come first: all steps but creations, all objects but one, and all edits.
-  drop([&](const Part& part) { return !part.object && trial.steps[part.index].verb != Verb::kCreate; });
-  for (size_t kept = 0; kept < trial.objects.size(); ++kept) {
-    const auto is_of_another = [&](const Part& part) {
-      return !part.object && trial.steps[part.index].NamesObject() && trial.steps[part.index].target != kept;
-    };
-    if (is_named(kept) && drop(is_of_another)) break;
-  }
-  for (size_t i = 0; i < trial.objects.size(); ++i) {
-    if (!is_named(i)) trial.objects[i].edits.clear();
-  }
-  drop([](const Part& part) { return part.object.has_value(); });
-  for (size_t i = 0; i < trial.objects.size(); ++i) {
-    if (is_named(i)) trial.objects[i] = WithFieldsAsEdits(trial.objects[i]);
-  }
-  int count = 0;
-  for (size_t left = PartsOf(trial).size(); left > 0 && count < kMostCrashes; --left) {
-    const Part next = PartsOf(trial)[left - 1];
-    count += drop([&next](const Part& part) { return part.object == next.object && part.index == next.index; }) ? 1 : 0;
-  }
-  return trial;
+  std::ranges::for_each(trial.objects, TurnFieldsIntoEdits);
+  const auto crashes_with = [&](const std::vector<Part>& parts) { return crashes(WithOnly(trial, parts)); };
+  const auto objects = shrink::Minimize(
+      PartsByObject(trial), [&](const auto& fewer) { return crashes_with(Joined(fewer)); }, kMostVariants);
+  return WithOnly(trial, shrink::Minimize(Joined(objects), crashes_with, kMostVariants));
 }
 
 }  // namespace kp::hunt

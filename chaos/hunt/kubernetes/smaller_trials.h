@@ -15,9 +15,10 @@ struct Part {
   size_t index = 0;
 };
 
+// Returns the edits and the steps that do not only wait. The parts of each object are adjacent.
 std::vector<Part> PartsOf(const Trial& trial);
-// Steps keep their places, so that variants can share a round and its fault.
-Trial WithoutParts(Trial trial, const std::vector<Part>& parts);
+// Removes all other parts. Steps keep their places, so that variants can share a round and its fault.
+Trial WithOnly(Trial trial, const std::vector<Part>& parts);
 // Leaves out the steps that only wait, and the objects that no step names.
 Trial Compacted(const Trial& trial);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/hunt/kubernetes/smaller_trials.h"
+#include "properties/shrink/minimize.h"
 
 namespace kp::hunt {
 namespace {
@@ -18,14 +19,12 @@ constexpr Duration kPatienceAfterFault = 100s;
 constexpr Duration kShrinkingPatience = 5s;
 // The controller of PersistentVolumes notices some changes only in its resync, which has a period of 15 s.
 constexpr Duration kPauseForResyncs = 20s;
-constexpr int kMostShrinkingRounds = 8;
+constexpr int kMostShrinkingRounds = 12;
 
 RoundOptions LookingFor(const std::string& signature, Duration patience) {
   return {.patience = patience,
           .is_wanted = [signature](const Symptom& symptom) { return symptom.signature == signature; },
-          .compares = signature.starts_with("recovers/") ||
-
-                      signature.starts_with("differs/")};
+          .compares = signature.starts_with("recovers/") || signature.starts_with("differs/")};
 }
 
 bool IsDifference(const Symptom& symptom) { return symptom.signature.starts_with("differs/"); }
@@ -52,11 +51,8 @@ class Shrinker {
       quick.conditions.pause = Conditions().pause;
       if (Shows({quick})[0]) trial_ = quick;
     }
-    if (signature_.starts_with("alive/")) {
-      trial_ = ShrinkInTurn(trial_, [this](const Trial& variant) -> bool { return Shows({variant})[0]; });
-    } else {
-      ShrinkSideBySide();
-    }
+    const auto crashes = [this](const Trial& variant) -> bool { return Shows({variant})[0]; };
+    trial_ = signature_.starts_with("alive/") ? ShrinkInTurn(trial_, crashes) : ShrinkSideBySide();
     return status_.ok() ? Result<Trial>(trial_) : status_;
   }
 
@@ -74,27 +70,15 @@ class Shrinker {
     return shows;
   }
 
-  // One round finds the parts that can go alone, and the next one finds how many of them can go together.
-  void ShrinkSideBySide() {
-    for (int round = 0; round < kMostShrinkingRounds; round += 2) {
-      const std::vector<Part> parts = PartsOf(trial_);
+  Trial ShrinkSideBySide() {
+    const auto first_showing = [this](const std::vector<std::vector<Part>>& candidates) {
       std::vector<Trial> variants;
-      variants.reserve(parts.size());
-      for (const Part& part : parts) variants.push_back(WithoutParts(trial_, {part}));
-      const std::vector<bool> alone = Shows(variants);
-      std::vector<Part> spare;
-      variants.clear();
-      for (size_t i = 0; i < parts.size(); ++i) {
-        if (!alone[i]) continue;
-        spare.push_back(parts[i]);
-        variants.push_back(WithoutParts(trial_, spare));
-      }
-      const std::vector<bool> together = Shows(variants);
-      const auto best = std::find(together.rbegin(), together.rend(), true);
-      if (best == together.rend()) return;
-      trial_ = variants[static_cast<size_t>(together.rend() - best) - 1];
-      if (best == together.rbegin()) return;
-    }
+      variants.reserve(candidates.size());
+      for (const std::vector<Part>& parts : candidates) variants.push_back(WithOnly(trial_, parts));
+      const std::vector<bool> shows = Shows(variants);
+      return static_cast<size_t>(std::find(shows.begin(), shows.end(), true) - shows.begin());
+    };
+    return WithOnly(trial_, shrink::MinimizeInBatches(PartsOf(trial_), first_showing, kMostShrinkingRounds));
   }
 
   Rounds& rounds_;

@@ -4,6 +4,8 @@
 #include <set>
 #include <tuple>
 
+#include "properties/shrink/minimize.h"
+
 namespace kp::checkers::transactions {
 
 namespace {
@@ -66,7 +68,8 @@ std::vector<uint32_t> VersionSearch::FindContradiction(const Promise& promise) {
       for (size_t i = 0; i < std::min(sources.size(), kMostSources); ++i) members.insert(sources[i]);
     }
     std::vector<uint32_t> together(members.begin(), members.end());
-    if (IsImpossible(together, promise)) return Shrink(std::move(together), promise);
+    const auto is_impossible = [&](const std::vector<uint32_t>& some) { return IsImpossible(some, promise); };
+    if (is_impossible(together)) return shrink::Minimize(std::move(together), is_impossible);
     if (end == count) break;
     begin += std::max(1u, (end - begin) / 2);
   }
@@ -86,15 +89,6 @@ std::vector<uint32_t> VersionSearch::FindOrder(After after) {
   std::vector<uint32_t> order = puzzle.Solution();
   for (uint32_t& each : order) each = members[each];
   return order;
-}
-
-std::vector<uint32_t> VersionSearch::Shrink(std::vector<uint32_t> members, const Promise& promise) {
-  for (size_t i = members.size(); i-- > 0;) {
-    std::vector<uint32_t> fewer = members;
-    fewer.erase(fewer.begin() + static_cast<ptrdiff_t>(i));
-    if (IsImpossible(fewer, promise)) members = std::move(fewer);
-  }
-  return members;
 }
 
 }  // namespace kp::checkers::transactions

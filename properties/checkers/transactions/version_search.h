@@ -28,7 +28,6 @@ class VersionSearch {
  private:
   std::vector<Access> Of(const std::vector<uint32_t>& members) const;
   bool IsImpossible(const std::vector<uint32_t>& members, const Promise& promise);
-  std::vector<uint32_t> Shrink(std::vector<uint32_t> members, const Promise& promise);
 
   const Transactions& history_;
   Accesses accesses_;                           // by transaction

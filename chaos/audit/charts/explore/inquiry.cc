@@ -5,6 +5,7 @@
 
 #include "chaos/audit/charts/checks/responses.h"
 #include "chaos/audit/charts/explore/samples.h"
+#include "properties/shrink/minimize.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"
@@ -299,17 +300,14 @@ Severity Inquiry::SeverityOf(const Finding& finding, const Chosen& chosen, const
 }
 
 void Inquiry::Judge(Finding finding, Chosen chosen) {
-  for (size_t i = chosen.size(); i-- > 0 && chosen.size() > 1;) {
-    Chosen fewer = chosen;
-    fewer.erase(fewer.begin() + static_cast<ptrdiff_t>(i));
-    if (trials.Screen(SettingsOf(fewer)).Has(finding)) chosen = fewer;
-  }
+  const auto shows = [&](const Settings& some) { return !some.empty() && trials.Screen(some).Has(finding); };
+  chosen = shrink::Minimize(chosen, [&](const Chosen& fewer) { return shows(SettingsOf(fewer)); });
   Settings settings = SettingsOf(chosen);
-  for (const auto& [path, value] : Settings(settings)) {
-    Settings fewer = settings;
-    fewer.erase(path);
-    if (!fewer.empty() && trials.Screen(fewer).Has(finding)) settings = fewer;
-  }
+  const auto needed =
+      shrink::Minimize<std::pair<ValuePath, Value>>({settings.begin(), settings.end()}, [&](const auto& fewer) {
+        return shows({fewer.begin(), fewer.end()});
+      });
+  settings = {needed.begin(), needed.end()};
   // One of the enclosing switches is to blame, which has a trial of its own.
   const bool is_own = std::ranges::any_of(chosen, [&](size_t i) { return settings.contains(all[i].path); });
   if (!is_own || HasOtherShape(finding, chosen) || (!IsOfText(finding) && finding.fails() && IsDemand(finding, chosen)))

@@ -8,6 +8,7 @@
 #include "chaos/hunt/operators/oracles/signature.h"
 #include "chaos/hunt/operators/search/story.h"
 #include "chaos/hunt/operators/trials/bystanders.h"
+#include "properties/shrink/minimize.h"
 
 namespace kp::chaos::operators {
 namespace {
@@ -131,23 +132,16 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
 
   // A finding counts if it recurs with as few faults as will do. The operator then gets more time to recover.
   void Shrink() {
-    if (plan_.size() > 1 && left_out_ < plan_.size()) return Start(Fewer(), 1, &FaultTrial::OnFewer);
+    while (!minimizer_.done() && minimizer_.Candidate().empty()) minimizer_.Report(false);
+    if (!minimizer_.done()) return Start(minimizer_.Candidate(), 1, &FaultTrial::OnFewer);
     for (int i = 0; i < kConfirmations; ++i)
       Start(plan_, scenario_.name.empty() ? 1 : kLongerPatience, &FaultTrial::OnRepetition);
   }
 
-  Plan Fewer() const {
-    Plan fewer = plan_;
-    fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(left_out_));
-    return fewer;
-  }
-
   void OnFewer(const RunRecord& run) {
-    if (run.has_finding() && !CommonProblems(finding_.problems, run.problems).empty()) {
-      finding_.plan = plan_ = Fewer();
-    } else {
-      ++left_out_;
-    }
+    const bool recurs = run.has_finding() && !CommonProblems(finding_.problems, run.problems).empty();
+    minimizer_.Report(recurs);
+    if (recurs) finding_.plan = plan_ = minimizer_.items();
     Shrink();
   }
 
@@ -195,7 +189,7 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
   const bool is_replay_;
   Hindrance hindrance_ = Hindrance::kTime;
   int attempts_ = 0;
-  size_t left_out_ = 0;
+  shrink::Minimizer<TimedApiFault> minimizer_{plan_};
   int repetitions_ = 0;
   Reproducer finding_;
   int recoveries_ = 0;
