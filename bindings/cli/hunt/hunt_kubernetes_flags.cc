@@ -26,7 +26,7 @@ bool NamesModels(const std::string& name) {
 }
 
 bool SupportsModels(const SearchFlags& wanted) {
-  return wanted.seeds == 0 && wanted.upgrade_to.empty() && wanted.compare_with.empty() && !wanted.real_containers &&
+  return wanted.seeds == 0 && wanted.upgrade_to.empty() && wanted.compare_with.empty() &&
          (wanted.etcd.empty() || !wanted.releases.empty());
 }
 
@@ -38,11 +38,10 @@ Status CheckCombination(SearchFlags& wanted) {
   const std::pair<bool, const char*> conflicts[] = {
       {wanted.backend == "sim" && needs_processes, "--kubernetes, --etcd and --real-containers need --backend process"},
       {wanted.releases.size() > 1 && !replays, "only --replay takes several releases"},
-      {wanted.real_containers && std::ranges::count(wanted.focus, hunt::kDerived) > 0,
-       "--only derived cannot be used with --real-containers"},
+      {wanted.real_containers && !replays,
+       "--real-containers needs --replay, because a search plays the kubelets itself"},
       {std::ranges::any_of(wanted.focus, NamesModels) && !SupportsModels(wanted),
-       "models cannot be used with --seeds, --upgrade-to, --compare-with, --real-containers, or --etcd without "
-       "--kubernetes"},
+       "models cannot be used with --seeds, --upgrade-to, --compare-with, or --etcd without --kubernetes"},
       {wanted.resume && replays, "--resume cannot be used with --replay"},
       {!wanted.patience.empty() && !replays, "--patience needs --replay"},
       {wanted.seeds > 0 && wanted.backend != "sim", "--seeds needs --backend sim"},

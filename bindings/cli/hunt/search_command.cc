@@ -43,10 +43,12 @@ int ConcludeSearch(std::string_view command, const search::Campaign& campaign, c
   return Conclude(command, std::move(run), {.directory = campaign.directory().path()});
 }
 
-void AnnounceFinding(const std::string& name) {
-  std::printf("found: %s\n", reports::Printable(name).c_str());
+void PrintSearchLine(const std::string& line) {
+  std::puts(reports::Printable(line).c_str());
   std::fflush(stdout);
 }
+
+void AnnounceFinding(const std::string& name) { PrintSearchLine("found: " + name); }
 
 bool HasFailed(const search::Campaign& campaign, const search::Terms& terms) {
   reports::RunRecord run;

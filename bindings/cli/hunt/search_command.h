@@ -27,7 +27,8 @@ Result<search::Campaign> BeginSearch(const SearchStart& start);
 int ConcludeSearch(std::string_view command, const search::Campaign& campaign, const Status& status,
                    const search::Terms& terms, reports::RunRecord run);
 
-// Prints one line while the search goes on.
+// These print one line while the search goes on.
+void PrintSearchLine(const std::string& line);
 void AnnounceFinding(const std::string& name);
 
 // Whether the search has a finding that neither --accept nor --baseline tolerates.

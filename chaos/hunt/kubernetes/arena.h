@@ -31,6 +31,8 @@ struct ArenaOptions {
   bool has_proxies = true;
   int release = kNewestRelease;  // of the bundled control plane
   bool has_spares = false;       // a simulated cluster must know this from its start
+
+  bool has_upgrade() const { return !stock.next.directory.empty(); }
 };
 
 // Whether an Observation has the objects of this kind.

@@ -21,7 +21,6 @@ std::string PrefixOf(const std::string& api_version) {
 }  // namespace
 
 void Calls::Send(Request request, std::function<void(const Response&)> done) {
-  NoteWrite(request.method, request.target, sent_);
   waiting_.push_back({std::move(request), std::move(done)});
   SendWaiting();
 }
@@ -94,7 +93,7 @@ Status Calls::Discover() {
       if (list.status == 0) *unanswered = version;
       const api::GroupVersion parsed = api::GroupVersion::Parse(version);
       for (const Value& resource : list.body["resources"].items()) {
-        for (const Value& verb : resource["verbs"].items()) offered_[resource["name"].str()].insert(verb.str());
+        offered_.insert(resource["name"].str());
         if (resource["name"].AsString().find('/') != std::string_view::npos) continue;
         resources_[{version, resource["kind"].str()}] = {parsed.group, parsed.version, resource["name"].str(),
                                                          resource["namespaced"].AsBool()};

@@ -4,10 +4,10 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "chaos/hunt/kubernetes/coverage.h"
 #include "fixtures/backends/cluster/cluster.h"
 #include "properties/requests/servers.h"
 
@@ -50,8 +50,8 @@ class Calls {
   // The path of the collection to which the object belongs, or nothing if the server lacks its kind. A kind of a group
   // under .test is a custom one, which is namespaced and whose plural ends in "s".
   std::optional<std::string> CollectionOf(const api::Value& object, const std::string& ns) const;
-  const Verbs& offered() const { return offered_; }
-  const Verbs& sent() const { return sent_; }
+  // The resources and subresources of the discovery documents, such as "deployments/scale".
+  const std::set<std::string>& offered() const { return offered_; }
   bool Serves(const client::Resource& resource) const;
   bool IsNamespaced(const api::Value& object) const { return CollectionOf(object, "x") != CollectionOf(object, "y"); }
   // All values of apiVersion in which the object's kind is served.
@@ -75,8 +75,7 @@ class Calls {
   std::map<std::pair<std::string, std::string>, client::Resource> resources_;  // by apiVersion and kind
   std::map<std::string, api::Value> documents_;
   std::map<std::string, std::unique_ptr<client::KubeClient>> users_;  // by their JSON
-  Verbs offered_;
-  Verbs sent_;
+  std::set<std::string> offered_;
   Alive alive_;
 };
 

@@ -24,14 +24,8 @@ constexpr std::pair<const char*, int Progress::*> kOptionalCounters[] = {{"lost"
 constexpr std::pair<const char*, int Progress::*> kModelCounters[] = {{"modelTests", &Progress::model_tests},
                                                                       {"modelTrials", &Progress::model_trials},
                                                                       {"faultedModels", &Progress::faulted_models}};
-constexpr std::pair<const char*, std::set<std::string> Checkpoint::*> kTextSets[] = {{"found", &Checkpoint::found},
-                                                                                     {"avoided", &Checkpoint::avoided},
-                                                                                     {"states", &Checkpoint::states},
-                                                                                     {"courses", &Checkpoint::courses}};
-constexpr std::pair<const char*, std::vector<Trial> Checkpoint::*> kTrialLists[] = {{"corpus", &Checkpoint::corpus},
-                                                                                    {"events", &Checkpoint::events},
-                                                                                    {"pairs", &Checkpoint::pairs},
-                                                                                    {"lagging", &Checkpoint::lagging}};
+constexpr std::pair<const char*, std::set<std::string> Checkpoint::*> kTextSets[] = {
+    {"found", &Checkpoint::found}, {"avoided", &Checkpoint::avoided}, {"states", &Checkpoint::states}};
 
 Status WrongPart(const std::string& key, const std::string& why) { return {Code::kInvalidArgument, key + ": " + why}; }
 
@@ -45,12 +39,9 @@ std::string ToJson(const Checkpoint& checkpoint) {
   for (const auto& [key, texts] : kTextSets) {
     value = value.With(key, Value::Array({(checkpoint.*texts).begin(), (checkpoint.*texts).end()}));
   }
-  for (const auto& [key, trials] : kTrialLists) {
-    std::vector<Value> items;
-    for (const Trial& trial : checkpoint.*trials) items.push_back(ToValue(trial));
-    value = value.With(key, Value::Array(std::move(items)));
-  }
-  return api::ToJson(value) + "\n";
+  std::vector<Value> corpus;
+  for (const Trial& trial : checkpoint.corpus) corpus.push_back(ToValue(trial));
+  return api::ToJson(value.With("corpus", Value::Array(std::move(corpus)))) + "\n";
 }
 
 Result<Checkpoint> ParseCheckpoint(std::string_view json) {
@@ -78,14 +69,12 @@ Result<Checkpoint> ParseCheckpoint(std::string_view json) {
     if (!(*value)[key].is_array()) return WrongPart(key, "expected a list");
     for (const Value& text : (*value)[key].items()) (checkpoint.*texts).insert(text.str());
   }
-  for (const auto& [key, trials] : kTrialLists) {
-    if (!(*value)[key].is_array()) return WrongPart(key, "expected a list");
-    for (const Value& item : (*value)[key].items()) {
-      const Result<Trial> trial = ParseTrial(item);
-      if (!trial.ok()) return WrongPart(key, trial.status().message());
-      if (trial->objects.empty()) return WrongPart(key, "a trial has no objects");
-      (checkpoint.*trials).push_back(*trial);
-    }
+  if (!(*value)["corpus"].is_array()) return WrongPart("corpus", "expected a list");
+  for (const Value& item : (*value)["corpus"].items()) {
+    const Result<Trial> trial = ParseTrial(item);
+    if (!trial.ok()) return WrongPart("corpus", trial.status().message());
+    if (trial->objects.empty()) return WrongPart("corpus", "a trial has no objects");
+    checkpoint.corpus.push_back(*trial);
   }
   return checkpoint;
 }

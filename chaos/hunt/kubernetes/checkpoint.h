@@ -14,8 +14,7 @@ struct Progress {
   std::string server;
   int rounds = 0;
   int trials = 0;
-  int faults = 0;      // rounds whose fault had an effect
-  size_t planned = 0;  // trials that the sweep has not played yet
+  int faults = 0;  // rounds whose fault had an effect
   size_t states = 0;
   int findings = 0;
   int unconfirmed = 0;  // symptoms that did not show again
@@ -42,15 +41,10 @@ struct Checkpoint {
   std::set<std::string> avoided;
   std::set<std::string> states;
   std::vector<Trial> corpus;
-  // Of the sweep.
-  std::set<std::string> courses;
-  std::vector<Trial> events;
-  std::vector<Trial> pairs;
-  std::vector<Trial> lagging;  // all with a fault or a silent node
 };
 
 std::string ToJson(const Checkpoint& checkpoint);
-// Returns kInvalidArgument with the part that is wrong.
+// Ignores the queues of the sweep, which earlier releases stored. Returns kInvalidArgument with the part that is wrong.
 Result<Checkpoint> ParseCheckpoint(std::string_view json);
 
 }  // namespace kp::hunt

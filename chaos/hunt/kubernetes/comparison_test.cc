@@ -134,11 +134,8 @@ TEST(Comparison, ASuspectEndsWithTheStepThatDiffers) {
 
 TEST(Comparison, EveryScenarioGivesFeatureTrialsThatAFindingCanStore) {
   for (const std::string& name : ScenarioNames()) {
-    std::vector<Trial> trials = Generator(1, {name}).DrawFeatureRound(4);
-    std::ranges::copy(Generator(1, {name}).DrawFeatureRound(2, Pace::kClock), std::back_inserter(trials));
-    EXPECT_EQ(trials.empty(),
-              name == kSamples || name == kDerived || name == "cronjob" || name == "autoscaler" || name == "crd")
-        << name;
+    const std::vector<Trial> trials = Generator(1, {name}).DrawFeatureRound(4);
+    EXPECT_EQ(trials.empty(), name == kSamples || name == kDerived || name == "autoscaler" || name == "crd") << name;
     for (const Trial& trial : trials) {
       const Result<Trial> parsed = ParseTrial(ToValue(trial));
       ASSERT_TRUE(parsed.ok()) << name << ": " << parsed.status().message();
@@ -155,7 +152,7 @@ TEST(Comparison, AFaultMayCoverOnlyOneStep) {
   trial.steps[2] = {Verb::kDelete, 0};
   EXPECT_FALSE(IsComparable(trial));
   EXPECT_TRUE(IsComparable(trial.WithoutFault()));
-  trial.objects = TrialOfScenario("cronjob").objects;
+  trial.objects = {{*api::ParseYaml("{kind: CronJob, spec: {schedule: '* * * * *'}}")}};
   EXPECT_FALSE(IsComparable(trial.WithoutFault()));
 }
 

@@ -13,8 +13,7 @@ Symptoms HiddenSymptoms(const std::function<Symptoms(Exemptions&)>& oracle) {
     if (FindSymptom(open, symptom.signature) != nullptr || FindSymptom(hidden, symptom.signature) != nullptr) continue;
     std::vector<std::string> applied;
     std::vector<std::string> sufficient;
-    for (const auto& [name, count] : none.counts()) {
-      if (count.applied == 0) continue;
+    for (const std::string& name : none.applied()) {
       applied.push_back(name);
       Exemptions one = Exemptions::Only(name);
       if (FindSymptom(oracle(one), symptom.signature) == nullptr) sufficient.push_back(name);

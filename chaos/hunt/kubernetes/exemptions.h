@@ -1,10 +1,9 @@
-// Counts how often each exemption keeps an oracle from judging an object. One that often does should be narrowed.
+// An exemption keeps an oracle from judging an object. A replay finds out which ones have hidden a symptom.
 #pragma once
 
-#include <cstdint>
 #include <functional>
-#include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "chaos/hunt/kubernetes/symptom.h"
@@ -13,12 +12,7 @@ namespace kp::hunt {
 
 class Exemptions {
  public:
-  struct Count {
-    int64_t asked = 0;
-    int64_t applied = 0;
-  };
-
-  // All other exemptions are counted, but not granted.
+  // All other exemptions are recorded, but not granted.
   static Exemptions Only(const std::string& name) {
     Exemptions exemptions;
     exemptions.only_ = name;
@@ -27,22 +21,14 @@ class Exemptions {
 
   // Returns whether the exemption applies and is granted.
   bool Ask(const std::string& name, bool applies) {
-    ++counts_[name].asked;
-    counts_[name].applied += applies ? 1 : 0;
+    if (applies) applied_.insert(name);
     return applies && only_.value_or(name) == name;
   }
 
-  void Add(const Exemptions& other) {
-    for (const auto& [name, count] : other.counts_) {
-      counts_[name].asked += count.asked;
-      counts_[name].applied += count.applied;
-    }
-  }
-
-  const std::map<std::string, Count>& counts() const { return counts_; }
+  const std::set<std::string>& applied() const { return applied_; }
 
  private:
-  std::map<std::string, Count> counts_;
+  std::set<std::string> applied_;
   std::optional<std::string> only_;
 };
 

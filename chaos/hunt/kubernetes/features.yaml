@@ -137,27 +137,6 @@ features:
     - {spec: {podFailurePolicy: {rules: [{action: FailJob, onPodConditions: [{type: Ready, status: "True"}]}]}}}
     - {spec: {podFailurePolicy: {rules: [{action: Ignore, onPodConditions: [{type: DisruptionTarget}]}]}}}
 
-  CronJob:
-    - {spec: {concurrencyPolicy: Forbid}}
-    - {spec: {concurrencyPolicy: Replace}}
-    - {spec: {suspend: true}}
-    - {spec: {schedule: 0 0 29 2 *}}
-    - {spec: {startingDeadlineSeconds: 20}}
-    - {spec: {successfulJobsHistoryLimit: 1, failedJobsHistoryLimit: 0}}
-    - {spec: {jobTemplate: {spec: {activeDeadlineSeconds: 10, ttlSecondsAfterFinished: 70}}}}
-
-  HorizontalPodAutoscaler:
-    - {spec: {minReplicas: 3, maxReplicas: 4}}
-    - {spec: {metrics: [&average {type: Resource, resource: {name: cpu, target: {type: AverageValue, averageValue: 400m}}}]}}
-    - {spec: {metrics: [{type: ContainerResource, containerResource: {name: cpu, container: main, target: {type: Utilization, averageUtilization: 60}}}]}}
-    - {spec: {metrics: [{type: Pods, pods: {metric: {name: requests}, target: {type: AverageValue, averageValue: 90m}}}]}}
-    - {spec: {metrics: [*average, {type: External, external: {metric: {name: value-30}, target: {type: AverageValue, averageValue: "5"}}}]}}
-    - {spec: {metrics: [*average, {type: External, external: {metric: {name: missing}, target: {type: Value, value: "5"}}}]}}
-    - {spec: {metrics: [{type: Object, object: {describedObject: {apiVersion: v1, kind: Service, name: web}, metric: {name: value-30}, target: {type: Value, value: "5"}}}]}}
-    - {spec: {behavior: {scaleDown: {stabilizationWindowSeconds: 0}}}}
-    - {spec: {behavior: {scaleUp: {selectPolicy: Min, policies: [{type: Pods, value: 1, periodSeconds: 80}, {type: Percent, value: 100, periodSeconds: 80}]}}}}
-    - {spec: {behavior: {scaleUp: {stabilizationWindowSeconds: 80}, scaleDown: {selectPolicy: Disabled}}}}
-
   Service:
     - {spec: {type: LoadBalancer, loadBalancerClass: example.test/own, externalTrafficPolicy: Local}}
     - {spec: {type: LoadBalancer, allocateLoadBalancerNodePorts: false}}
@@ -174,11 +153,6 @@ features:
     - {spec: {selector: {tier: front}}}
     - {spec: {selector: null}}
     - {spec: {ports: [{name: dns, port: 53, protocol: UDP, targetPort: dns}, {name: http, port: 80, appProtocol: http}]}}
-
-  Endpoints:
-    - *tier
-    - {metadata: {labels: {endpointslice.kubernetes.io/skip-mirror: "true"}}}
-    - {subsets: [{addresses: [{ip: 192.0.2.1}], notReadyAddresses: [{ip: 192.0.2.2}], ports: [{name: http, port: 81}]}]}
 
   PodDisruptionBudget:
     - {spec: {maxUnavailable: null, minAvailable: 1}}
@@ -200,51 +174,10 @@ features:
     - {spec: {scopes: [BestEffort]}}
     - {spec: {scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: Exists}]}}}
 
-  LimitRange:
-    - {spec: {limits: [{type: Container, max: {cpu: "1"}, min: {memory: 1Mi}}]}}
-    - {spec: {limits: [{type: Container, default: {cpu: "2"}, defaultRequest: {cpu: 100m}, maxLimitRequestRatio: {cpu: "20"}}]}}
-    - {spec: {limits: [{type: Pod, max: {cpu: "1"}}]}}
-    - {spec: {limits: [{type: PersistentVolumeClaim, max: {storage: 1Gi}}]}}
-
   ConfigMap:
     - {immutable: true, data: {key: first}}
     - {data: {key: second}}
     - {metadata: {finalizers: [example.test/hold]}}
-
-  PersistentVolumeClaim:
-    - {spec: {resources: {requests: {storage: 3Gi}}}}
-    - {spec: {accessModes: [ReadWriteOncePod]}}
-    - {spec: {volumeMode: Block}}
-    - {spec: {accessModes: [ReadWriteMany]}}
-    - {spec: {volumeName: hunt-namespace-large}}
-    - {spec: {selector: {matchLabels: {tier: front}}}}
-
-  PersistentVolume:
-    - *tier
-    - {spec: {accessModes: [ReadOnlyMany]}}
-    - {spec: {accessModes: [ReadWriteOncePod]}}
-    - {spec: {persistentVolumeReclaimPolicy: Delete}}
-    - {spec: {claimRef: {namespace: hunt-namespace, name: data}}}
-    - {spec: {nodeAffinity: {required: {nodeSelectorTerms: [*west]}}}}
-    - {metadata: {labels: {topology.kubernetes.io/zone: west}}}
-
-  StorageClass:
-    - {volumeBindingMode: WaitForFirstConsumer}
-    - {allowVolumeExpansion: true}
-
-  Secret:
-    - *tier
-    - {data: {key: AAE=}}
-    - {immutable: true}
-
-  ServiceAccount:
-    - {automountServiceAccountToken: false}
-    - {imagePullSecrets: [{name: other}]}
-
-  PriorityClass:
-    - {preemptionPolicy: Never}
-    - {value: -5}
-    - {value: 1000}
 
 # Requests to subresources, and others that only one kind has. hunt-object stands for the name of the object.
 probes:
@@ -262,7 +195,3 @@ probes:
     - &scale {method: PATCH, type: application/merge-patch+json, path: /hunt-object/scale, body: {spec: {replicas: 3}}}
     - &negative {<<: *scale, body: {spec: {replicas: -1}}}
   Widget: [*scale, *negative, {method: GET, query: {fieldSelector: spec.mode=slow}}]
-  ServiceAccount:
-    - {method: POST, path: /hunt-object/token, body: {spec: {expirationSeconds: 60}}}
-    - {method: POST, path: /hunt-object/token, body: {spec: {boundObjectRef: {apiVersion: v1, kind: Pod, name: web}}}}
-    - {method: POST, path: /hunt-object/token, body: {spec: {boundObjectRef: {apiVersion: v1, kind: Pod, name: web, uid: other}}}}

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "chaos/hunt/kubernetes/comparison.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 
@@ -33,26 +34,24 @@ std::vector<Trial> Generator::DrawRound(Arena& arena, size_t count, bool with_fa
   while (trials.size() < count) {
     trials.push_back(!corpus_.empty() && random_.Chance(0.3) ? Vary(Pick(corpus_)) : DrawTrial(arena));
   }
-  Conditions conditions = with_faults && random_.Chance(0.5) ? DrawConditions(trials, arena.options()) : Conditions{};
+  Conditions conditions = with_faults && random_.Chance(0.5) ? DrawConditions(trials) : Conditions{};
   if (random_.Chance(0.4)) conditions.pause = 1200ms;  // timestamps have whole seconds
   for (Trial& trial : trials) trial.conditions = conditions;
   return trials;
 }
 
-Conditions Generator::DrawConditions(const std::vector<Trial>& trials, const ArenaOptions& arena) {
+Conditions Generator::DrawConditions(const std::vector<Trial>& trials) {
   // The resources that this round's controllers read or write.
   std::vector<std::string> resources = {"pods", "pods"};
   for (const Subject& subject : Pick(trials).objects) {
     const std::string kind = subject.manifest["kind"].str();
     if (kind == "Service") resources.insert(resources.end(), {"endpoints", "endpointslices"});
     if (kind == "Deployment") resources.emplace_back("replicasets");
-    if (kind == "CronJob") resources.emplace_back("jobs");
     resources.push_back(ResourceOfKind(kind));
   }
   Conditions conditions{
       .fault = Pick<std::string>({"stale-reads", "stale-reads", "stale-reads", "stale-reads", "missed-events",
                                   "lost-answer", "conflict", "crash", "failover", "stale-server"})};
-  if (arena.real_containers && conditions.NeedsSpare()) conditions.fault = "crash";
   conditions.resource = Pick(resources);
   conditions.component = conditions.resource == "pods" && random_.Chance(0.25) ? "scheduler" : "controller-manager";
   conditions.from = random_.Below(kStepsPerTrial - 2);
@@ -60,16 +59,27 @@ Conditions Generator::DrawConditions(const std::vector<Trial>& trials, const Are
   return conditions;
 }
 
-const Edits& Generator::EditsOf(Arena& arena, const Value& manifest) {
-  const std::string key = api::ToJson(manifest);
-  if (!edits_.contains(key)) {
-    const std::string ns = arena.OpenNamespace({.node_capacity = 0});
-    arena.calls().Finish();
-    Random random(sample_ + key.size());
-    edits_[key] = ValidEdits(arena.calls(), manifest, ns, random);
-    arena.CloseNamespace(ns);
+std::vector<Trial> Generator::UpgradeRound() const {
+  constexpr size_t kLast = kStepsPerTrial - 1;
+  std::vector<Trial> trials;
+  for (const std::string& name : PlainScenarios(focus_)) {
+    if (name == kSamples) continue;
+    Trial& trial = trials.emplace_back(TrialOfScenario(name));
+    for (size_t index = 0; index < trial.objects.size(); ++index) trial.steps.push_back({Verb::kCreate, index});
+    trial.steps.resize(kStepsPerTrial);
+    trial.conditions = {"upgrade", "control-plane", "", kLast, kLast, kComparingPause};
   }
-  return edits_.at(key);
+  return trials;
+}
+
+void Generator::LoadEdits(Arena& arena, const Value& manifest) {
+  const std::string key = api::ToJson(manifest);
+  if (edits_.contains(key)) return;
+  const std::string ns = arena.OpenNamespace({.node_capacity = 0});
+  arena.calls().Finish();
+  Random random(sample_ + key.size());
+  edits_[key] = ValidEdits(arena.calls(), manifest, ns, random);
+  arena.CloseNamespace(ns);
 }
 
 Trial Generator::DrawTrial(Arena& arena) {
@@ -81,7 +91,7 @@ Trial Generator::DrawTrial(Arena& arena) {
   for (size_t index = 0; index < trial.objects.size(); ++index) {
     Subject& subject = trial.objects[index];
     const Value& manifest = subject.manifest;
-    EditsOf(arena, manifest);
+    LoadEdits(arena, manifest);
     for (size_t left = random_.Below(index == 0 ? kMostEdits : 2); left > 0; --left) {
       const std::optional<Edit> edit = DrawEdit(manifest);
       if (!edit) continue;
@@ -215,7 +225,7 @@ void Generator::Learn(const Trial& trial, const Observation& seen) {
   if (trial.Has(Verb::kSilenceNode)) return;  // it would hold its round up for a minute
   if (trial.steps.size() > kStepsPerTrial || trial.nodes != 1 || trial.slow_kubelets) return;
   corpus_.push_back(trial);
-  corpus_.back().steps.resize(kStepsPerTrial);  // those of the sweep are shorter
+  corpus_.back().steps.resize(kStepsPerTrial);
 }
 
 void Generator::Save(Checkpoint& checkpoint) const {

@@ -24,31 +24,33 @@ class Generator {
   // The trials share their conditions.
   std::vector<Trial> DrawRound(Arena& arena, size_t count, bool with_faults);
   // The trials have no fault, and their outcomes can be compared. Returns none if no scenario has such trials.
-  std::vector<Trial> DrawFeatureRound(size_t count, Pace pace = Pace::kQuiet);
+  std::vector<Trial> DrawFeatureRound(size_t count);
+  // Each trial creates the objects of one scenario, and then waits for the upgrade of the control plane.
+  std::vector<Trial> UpgradeRound() const;
   void Learn(const Trial& trial, const Observation& seen);
   // Never makes the edits of this trial again, because they crash a component. If it only creates one object without
   // edits, that object is avoided.
   void Avoid(const Trial& trial);
   // Returns the trial without the edits that are avoided.
   Trial Harmless(Trial trial) const;
-  // The valid edits of an object. The first call asks the API server.
-  const Edits& EditsOf(Arena& arena, const api::Value& manifest);
   size_t states() const { return states_.size(); }
   void Save(Checkpoint& checkpoint) const;
   void Load(const Checkpoint& checkpoint);
 
  private:
+  // Finds the valid edits of an object. The first call asks the API server.
+  void LoadEdits(Arena& arena, const api::Value& manifest);
   Trial DrawTrial(Arena& arena);
   Trial DrawFromSamples(Arena& arena);
   Trial Vary(Trial trial);
-  Conditions DrawConditions(const std::vector<Trial>& trials, const ArenaOptions& arena);
+  Conditions DrawConditions(const std::vector<Trial>& trials);
   // `undo` collects the steps that take earlier changes back.
   Step DrawStep(const Trial& trial, std::vector<Step>& undo);
   Step DrawPatch(const Trial& trial, std::vector<Step>& undo);
   Step DrawDeletion(size_t target);
   std::optional<Edit> DrawEdit(const api::Value& manifest);
   // These are in generator_features.cc.
-  Trial DrawFeatureTrial(const Scenario& scenario, Pace pace);
+  Trial DrawFeatureTrial(const Scenario& scenario);
   std::vector<Step> DrawActions(const Scenario& scenario, const Trial& trial, std::vector<Step>& undo);
   Step DrawAction(const Scenario& scenario, const Trial& trial, std::vector<Step>& undo);
   // Completes the step with a feature of `subject`, which is a manifest or the name of a kind.

@@ -33,26 +33,26 @@ size_t Generator::Deal(const std::string& deck, size_t size) {
   return card;
 }
 
-std::vector<Trial> Generator::DrawFeatureRound(size_t count, Pace pace) {
-  const std::vector<std::string> names = WeightedScenarios(focus_, pace);
+std::vector<Trial> Generator::DrawFeatureRound(size_t count) {
+  const std::vector<std::string> names = WeightedScenarios(focus_);
   const Duration pause = Deal("pause", 2) == 0 ? kPauseForTimers : kComparingPause;
   std::vector<Trial> trials;
   while (trials.size() < count && !names.empty()) {
-    const Scenario scenario = ScenarioOf(names[Deal(pace == Pace::kClock ? "clock" : "scenario", names.size())]);
+    const Scenario scenario = ScenarioOf(names[Deal("scenario", names.size())]);
     Trial& trial = trials.emplace_back();
     // A few draws have a timer that would fire during a later step.
     for (int draws = 0; draws < 8 && !IsComparable(trial); ++draws) {
-      trial = Harmless(DrawFeatureTrial(scenario, pace));
-      trial.conditions = {.fault = "", .pause = pause, .pace = pace};
+      trial = Harmless(DrawFeatureTrial(scenario));
+      trial.conditions = {.fault = "", .pause = pause};
     }
   }
   return trials;
 }
 
-Trial Generator::DrawFeatureTrial(const Scenario& scenario, Pace pace) {
+Trial Generator::DrawFeatureTrial(const Scenario& scenario) {
   Trial trial = TrialOfScenario(scenario.name);
-  if (pace == Pace::kQuiet && trial.nodes > 0) {
-    if (!scenario.has_fixed_nodes && random_.Chance(0.4)) trial.nodes = kSeveralNodes;
+  if (trial.nodes > 0) {
+    if (random_.Chance(0.4)) trial.nodes = kSeveralNodes;
     trial.slow_kubelets = random_.Chance(0.5);
   }
   std::vector<Step> undo;
@@ -82,7 +82,7 @@ Trial Generator::DrawFeatureTrial(const Scenario& scenario, Pace pace) {
     trial.steps.insert(trial.steps.begin() + random_.Between(created, std::ssize(trial.steps) - 1), step);
   }
   for (const Value& manifest : scenario.probed.items()) trial.objects.push_back({manifest});
-  for (ptrdiff_t place = std::ssize(trial.steps); place >= created && pace == Pace::kQuiet; --place) {
+  for (ptrdiff_t place = std::ssize(trial.steps); place >= created; --place) {
     for (int64_t i = 0; i < scenario.probes; ++i) {
       trial.steps.insert(trial.steps.begin() + place, DrawProbe(scenario, trial));
     }
@@ -126,37 +126,33 @@ Step Generator::DrawAction(const Scenario& scenario, const Trial& trial, std::ve
   const size_t index = random_.Chance(0.4) ? 0 : random_.Below(trial.objects.size());
   const Subject& subject = trial.objects[index];
   const uint64_t draw = random_.Below(100);
-  Step step;
   if (draw < 15 && !undo.empty()) {
-    step = undo.back();
+    const Step step = undo.back();
     undo.pop_back();
-  } else if (trial.nodes == 0 && draw < 25) {
-    undo.push_back({Verb::kCreate, index});
-    step = {Verb::kDelete, index};
-  } else if (trial.nodes == 0 || (draw < 45 && !IsKind(subject, "Pod"))) {
-    step = DrawToggle(scenario, {Verb::kPatch, index}, subject.Edited(), undo);
-  } else if (draw >= 90) {
-    step = DrawToggle(scenario, {Verb::kPatchNode, random_.Below(static_cast<uint64_t>(trial.nodes))}, "Node", undo);
-  } else if (draw >= 80) {
-    step = DrawToggle(scenario, {Verb::kPatchPod, random_.Below(6)}, "RunningPod", undo);
-  } else {
-    step = DrawStep(trial, undo);
+    return step;
   }
-  // The controller of namespaces acts after a delay, so only a scenario's own steps delete one.
-  return step.verb == Verb::kDelete && IsKind(trial.objects[step.target], "Namespace") ? Step() : step;
+  if (trial.nodes == 0 && draw < 25) {
+    undo.push_back({Verb::kCreate, index});
+    return {Verb::kDelete, index};
+  }
+  if (trial.nodes == 0 || (draw < 45 && !IsKind(subject, "Pod")))
+    return DrawToggle(scenario, {Verb::kPatch, index}, subject.Edited(), undo);
+  if (draw >= 90)
+    return DrawToggle(scenario, {Verb::kPatchNode, random_.Below(static_cast<uint64_t>(trial.nodes))}, "Node", undo);
+  if (draw >= 80) return DrawToggle(scenario, {Verb::kPatchPod, random_.Below(6)}, "RunningPod", undo);
+  return DrawStep(trial, undo);
 }
 
 Step Generator::DrawProbe(const Scenario& scenario, const Trial& trial) {
-  const Value user = scenario.users.empty() ? Value() : scenario.users[random_.Below(scenario.users.size())];
   const size_t index = scenario.first_probed + random_.Below(trial.objects.size() - scenario.first_probed);
   const Value object = trial.objects[index].Edited();
   const Value& name = object["metadata"]["name"];
   const auto probe = [&](const char* method, const std::string& path, const Value& body = {}, const char* type = "") {
-    return Step{Verb::kProbe, index, requests::ToValue({method, path, {}, type, "", body}), user};
+    return Step{Verb::kProbe, index, requests::ToValue({method, path, {}, type, "", body})};
   };
   const Value& special = ProbesOf(object["kind"].AsString());
   if (!special.empty() && random_.Chance(0.25)) {
-    return {Verb::kProbe, index, Replaced(special[random_.Below(special.size())], "hunt-object", name.str()), user};
+    return {Verb::kProbe, index, Replaced(special[random_.Below(special.size())], "hunt-object", name.str())};
   }
   Value changed = object;
   if (const auto feature = random_.Chance(0.8) ? DrawFeature(scenario, object) : std::nullopt) {
@@ -166,9 +162,8 @@ Step Generator::DrawProbe(const Scenario& scenario, const Trial& trial) {
     changed = api::ApplyMergePatch(changed, second->patch);
   }
   if (random_.Chance(scenario.spoiled_probes)) changed = Pick(requests::FieldChangesOf(changed, {})).ApplyTo(changed);
-  if (object["kind"].AsString().ends_with("Review")) return probe("POST", "", changed.Without("metadata"));
   const std::string path = "/" + name.str();
-  const uint64_t draw = random_.Below(user.is_null() ? 100 : 160);  // most rules of authorization are about reading
+  const uint64_t draw = random_.Below(100);
   if (draw < 40) return probe("POST", "", changed.With({"metadata", "name"}, name.str() + "-probe"));
   if (draw < 70) {
     return probe("PATCH", path + (changed.Has("status") ? "/status" : ""), api::DiffMergePatch(object, changed),
@@ -177,7 +172,7 @@ Step Generator::DrawProbe(const Scenario& scenario, const Trial& trial) {
   if (draw < 78) return probe("PUT", path, changed);
   if (draw < 86) return probe("PATCH", path, changed, "application/apply-patch+yaml");
   if (draw < 96) return probe("DELETE", draw < 93 ? path : "");
-  return probe("GET", draw < 145 ? path : "");
+  return probe("GET", path);
 }
 
 }  // namespace kp::hunt

@@ -87,12 +87,9 @@ class Hunt(unittest.TestCase):
         output = self.hunt(1, *flags, mutant="apiserver-takes-any-config-key")
         self.assertIn("POST ConfigMap, causes.data[Not valid!] is null", output)
 
-    def test_derived_trials_find_a_mutant_and_say_what_they_never_sent(self):
+    def test_derived_trials_find_a_mutant(self):
         flags = ["--only=derived", "--skip-known", "--no-faults", "--rounds=1", "--seed=2"]
         self.hunt(0, *flags)
-        coverage = (self.directory / "runs/hunt-kubernetes/coverage.md").read_text()
-        self.assertRegex(coverage, r"\| customresourcedefinitions \| create")
-        self.assertNotRegex(coverage, r"\| deployments \| create")
         self.assertIn("found: converges/", self.hunt(1, *flags, mutant="apiserver-lists-every-namespace"))
 
     def test_a_failed_model_is_a_finding_that_conform_replays(self) -> None:
@@ -108,7 +105,7 @@ class Hunt(unittest.TestCase):
         self.assertIn("\n  models\n", self.hunt(0, "--dry-run"))
         self.assertIn("models cannot be used with", self.hunt(2, "--only=models", "--compare-with=sim"))
 
-    def test_a_resumed_hunt_goes_on_with_the_trials_that_have_faults(self):
+    def test_a_resumed_hunt_adds_its_rounds_to_the_earlier_ones(self):
         flags = ["--only=job", "--skip-known", "--rounds=2"]
         self.assertIn("checkpoint.json", self.hunt(2, *flags, "--resume"))
         self.assertIn(" of 2 rounds", self.hunt(0, *flags))
@@ -369,9 +366,8 @@ class Hunt(unittest.TestCase):
 
     def test_the_verdict_names_a_scenario_on_which_no_controller_acted(self):
         flags = ["--skip-known", "--no-faults", "--rounds=1"]
-        self.assertIn("a controller acted for deployment", self.hunt(0, "--only=cronjob,deployment", *flags))
-        self.assertNotIn("a controller acted for", self.hunt(0, "--only=cronjob", *flags))
-        self.assertIn("a controller acted for attachments", self.hunt(0, "--only=job,attachments", *flags))
+        self.assertNotIn("a controller acted for", self.hunt(0, "--only=job", *flags))
+        self.assertIn("a controller acted for service-types", self.hunt(0, "--only=job,service-types", *flags))
 
     def test_lists_every_known_finding(self):
         listed = re.findall(r"^  (\S+)", self.hunt(0, "--list"), re.MULTILINE)
@@ -394,6 +390,7 @@ class Hunt(unittest.TestCase):
                                  (["--kubernetes=1.34.3", "--backend=sim"], "--backend process"),
                                  (["--seeds=0"], "at least 1"), (["--seeds=2", "--rounds=1"], "cannot be used"),
                                  (["--upgrade-to=1.34.3"], "needs --kubernetes"), (["--patience=1m"], "needs --replay"),
+                                 (["--real-containers"], "--real-containers needs --replay"),
                                  (["--compare-with="], "--compare-with must not be empty")):
             self.assertIn(words, self.hunt(2, *arguments))
 

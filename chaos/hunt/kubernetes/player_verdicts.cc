@@ -69,8 +69,6 @@ Symptoms Player::Final(Exemptions& exemptions) const {
     std::erase_if(responses, [](const Symptom& each) { return each.signature.starts_with("response/version"); });
   if (trial_.OnlyAsks() || exemptions.Ask("invariants: the namespace was deleted", is_namespace_deleted_))
     return responses;
-  UnfinishedWork(seen(), exemptions);
-  exemptions.Ask("final: the trial has written a status", !seen().own_statuses.empty());
   Symptoms symptoms = BrokenInvariants(seen(), trial_.conditions.MisleadsControllers(), exemptions);
   for (const Symptoms& more : {ExceededLimits(seen(), trial_.conditions.fault == "stale-server", exemptions),
                                InvalidHistories(seen(), exemptions),

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "chaos/hunt/kubernetes/scenario.h"
-#include "properties/requests/draw.h"
+#include "properties/requests/request.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/base/strings.h"
@@ -19,7 +19,6 @@ constexpr size_t kRequestsPerTrial = 60;
 constexpr size_t kChangesTogether = 6;
 // Storing these cluster-scoped samples would affect other trials.
 constexpr std::string_view kNeverStored[] = {"APIService", "IPAddress", "Namespace", "ServiceCIDR"};
-constexpr int kRequestsPerSequence = 30;
 
 // The schema suggests no path that leaves its directory, no reserved domain, and no value beyond a size limit.
 void AddUnusualValues(std::vector<FieldChange>& changes) {
@@ -146,29 +145,6 @@ std::vector<Trial> FieldTrials::Take(size_t first, size_t count) const {
   std::vector<Trial> trials;
   for (size_t i = first; i < first + count; ++i) trials.push_back(TrialOf(batches_[i % batches_.size()]));
   return trials;
-}
-
-Trial SequenceTrial(uint64_t seed) {
-  // No controller writes these kinds. A PodTemplate has lists whose entries are merged by key.
-  const std::string_view kind = seed % 4 == 0 ? "PodTemplate" : "ConfigMap";
-  const Value builtin = *std::ranges::find(Samples(), kind, [](const Value& each) { return each["kind"].AsString(); });
-  Trial trial{.objects = {{builtin}}, .nodes = 0};
-  const bool is_custom = seed % 4 == 1;
-  if (is_custom) {
-    const Trial custom = TrialOfScenario("custom-resources");
-    trial.objects = {custom.objects[1], custom.objects[0]};
-    trial.steps = {{Verb::kCreate, 1}};
-  }
-  const Value& sample = trial.objects[0].manifest;
-  const requests::DrawOptions options{.steps = kRequestsPerSequence,
-                                      .collected = true,
-                                      .manifest = kind == "ConfigMap" && !is_custom ? Value() : sample};
-  for (requests::Request& request : requests::Draw(seed, options)) {
-    // A step waits for the end of its response, so a watch shows only the past.
-    if (request.IsWatch() && request.Query("timeoutSeconds").empty()) request.query.emplace_back("timeoutSeconds", "1");
-    trial.steps.push_back({Verb::kRequest, 0, requests::ToValue(request)});
-  }
-  return trial;
 }
 
 }  // namespace kp::hunt

@@ -1,5 +1,4 @@
-// Trials that only an API server takes part in. They reuse the generators of `kubeproof conform compare`, and make
-// sense only beside another release.
+// Trials that only an API server takes part in. They reuse the changes of fields of `kubeproof conform compare`.
 #pragma once
 
 #include <vector>
@@ -34,8 +33,5 @@ class FieldTrials {
 
   std::vector<Batch> batches_;
 };
-
-// Returns a random sequence of right and wrong requests of all verbs for the objects of one kind.
-Trial SequenceTrial(uint64_t seed);
 
 }  // namespace kp::hunt

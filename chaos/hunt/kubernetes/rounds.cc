@@ -60,21 +60,21 @@ class Round {
       facts.push_back(player.facts());
       if (keeps_states_) facts.back().states = player.States();
     }
-    std::vector<Exemptions> exemptions(players_.size());
+    Exemptions all;
     std::vector<Symptoms> found;
     if (!resyncs && options_.is_wanted({"converges/Pod pending", ""})) AddOverlookedPods(unfinished);
     for (size_t i = 0; i < players_.size(); ++i) {
       found.push_back(players_[i].Certain());
-      std::ranges::copy(players_[i].Final(exemptions[i]), std::back_inserter(found[i]));
+      std::ranges::copy(players_[i].Final(all), std::back_inserter(found[i]));
       std::ranges::copy(unfinished[i], std::back_inserter(found[i]));
     }
     std::vector<Symptoms> hidden;
     for (const Player& player : players_) hidden.push_back(options_.sought.empty() ? Symptoms() : HiddenIn(player));
-    if (resyncs && GoesOn()) AddEffectsOfRestart(found, exemptions, hidden);
+    if (resyncs && GoesOn()) AddEffectsOfRestart(found, hidden);
     result.crashed = arena_.crash().has_value();
     for (size_t i = 0; i < players_.size(); ++i) {
       result.outcomes.push_back({result.crashed ? Symptoms{*arena_.crash()} : found[i], players_[i].seen(), facts[i],
-                                 players_[i].unserved_kind(), exemptions[i], players_[i].Futility(), hidden[i]});
+                                 players_[i].unserved_kind(), players_[i].Futility(), hidden[i]});
       if (!arena_.IsWornOut()) players_[i].Close();
     }
     arena_.calls().Finish();
@@ -140,8 +140,8 @@ class Round {
     return true;
   }
 
-  void AddEffectsOfRestart(std::vector<Symptoms>& found, std::vector<Exemptions>& exemptions,
-                           std::vector<Symptoms>& hidden) {
+  void AddEffectsOfRestart(std::vector<Symptoms>& found, std::vector<Symptoms>& hidden) {
+    Exemptions all;
     std::vector<Observation> before;
     for (const Player& player : players_) before.push_back(player.seen());
     arena_.RestartControllers();
@@ -151,7 +151,7 @@ class Round {
       found[i] = EndlessWrites(before[i]);
       if (!found[i].empty()) continue;
       const auto effects = [&](Exemptions& each) { return EffectsOfRestart(before[i], players_[i].seen(), each); };
-      found[i] = effects(exemptions[i]);
+      found[i] = effects(all);
       // This oracle reports only the first effect, which may stand in front of the one that is sought.
       for (const Symptom& effect : options_.sought.starts_with("resync/") ? HiddenSymptoms(effects) : Symptoms())
         hidden[i].push_back({options_.sought, effect.sentence});
@@ -257,7 +257,7 @@ Status Rounds::CanPlay(const Trial& trial, const std::string& signature) const {
   const bool needs_kubelet = trial.real_containers || trial.conditions.component == "kubelet";
   if (needs_kubelet && !options_.real_containers) return needs("--real-containers");
   if (!needs_kubelet && options_.real_containers) return needs("played kubelets, not --real-containers");
-  if (trial.conditions.fault == "upgrade" && options_.stock.next.directory.empty()) return needs("--upgrade-to");
+  if (trial.conditions.fault == "upgrade" && !options_.has_upgrade()) return needs("--upgrade-to");
   if (signature.starts_with("resync/") && !trial.conditions.resyncs) return needs("resync: true in its trial");
   if (signature.starts_with("recovers/") && trial.conditions.fault.empty()) return needs("a fault in its trial");
   if (signature.starts_with("differs/") && peer_ == nullptr) return needs("--compare-with");

@@ -18,7 +18,6 @@ struct Outcome {
   Observation seen;
   Facts facts;
   std::string unserved_kind = {};
-  Exemptions exemptions = {};
   std::string futility = {};  // why its steps for pods or nodes did nothing
   Symptoms hidden = {};       // see HiddenSymptoms; only if the round has sought a signature
 };
@@ -62,7 +61,6 @@ class Rounds {
   void Renew();
   // Of the cluster of the last round.
   std::map<std::string, std::string> Logs() const { return arena_->Logs(); }
-  const Calls& calls() const { return arena_->calls(); }
   const std::string& server() const { return server_; }
 
  private:

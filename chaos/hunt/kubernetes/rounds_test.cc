@@ -18,6 +18,12 @@ Trial WithSteps(const std::string& scenario, const std::string& steps) {
   return trial;
 }
 
+Trial Parsed(const std::string& text) {
+  const Result<Trial> trial = ParseTrial(*api::ParseYaml(text));
+  CHECK(trial.ok()) << trial.status().message();
+  return *trial;
+}
+
 Outcome PlayedInSimulator(const Trial& trial) {
   const Result<RoundResult> result = Rounds({}).Play({trial}, {5s, [](const Symptom&) { return true; }});
   CHECK(result.ok()) << result.status().message();
@@ -38,22 +44,31 @@ TEST(Rounds, AProbeChangesNothingEvenIfItsOptionsAskForThat) {
 }
 
 TEST(Rounds, AProbeCanUseTheTokenOfAnEarlierRequest) {
-  const Outcome outcome = PlayedInSimulator(WithSteps("tokens", R"([{verb: create},
+  const Outcome outcome = PlayedInSimulator(Parsed(R"({nodes: 0,
+      objects: [{manifest: {apiVersion: v1, kind: ServiceAccount, metadata: {name: web}}}], steps: [{verb: create},
       {verb: probe, user: {token: hunt-token}, body: {method: GET}},
       {verb: request, body: {method: POST, path: /web/token, body: {spec: {}}}},
-      {verb: probe, user: {token: hunt-token}, body: {method: GET}}])"));
+      {verb: probe, user: {token: hunt-token}, body: {method: GET}}]})"));
   EXPECT_EQ(outcome.facts.replies.at(1).status, 401);
   EXPECT_EQ(outcome.facts.replies.at(3).status, 403);
 }
 
 TEST(Rounds, AReplyShowsWhatAWebhookWasAsked) {
-  const Outcome outcome = PlayedInSimulator(WithSteps("webhooks", "[{verb: create}, {verb: create, target: 2}]"));
+  const Outcome outcome = PlayedInSimulator(Parsed(R"({nodes: 0, pause: 1200ms, objects: [
+      {manifest: {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration,
+        metadata: {name: hunt-namespace, labels: &own {hunt: hunt-namespace}},
+        webhooks: [{name: first.example.test, admissionReviewVersions: [v1], sideEffects: None,
+          rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [secrets]}],
+          objectSelector: {matchLabels: *own}, clientConfig: {url: "https://hunt-webhook/allow", caBundle: hunt-authority}}]}},
+      {manifest: {apiVersion: v1, kind: Secret, metadata: {name: web, labels: *own}}}],
+      steps: [{verb: create}, {verb: create, target: 1}]})"));
   EXPECT_TRUE(outcome.facts.replies.at(1).warnings["echoes"].AsString().starts_with("hunt: /allow CREATE v1 secrets"));
 }
 
 TEST(Rounds, EachStepByTheClockSeesOneMoreJobOfACronJob) {
-  Trial trial = WithSteps("schedules", "[{verb: create}, {verb: wait}, {verb: wait}]");
-  trial.conditions.pace = Pace::kClock;
+  const Trial trial = Parsed(R"({byClock: true, steps: [{verb: create}, {verb: wait}, {verb: wait}], objects: [
+      {manifest: {apiVersion: batch/v1, kind: CronJob, metadata: {name: task}, spec: {schedule: "* * * * *",
+        jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: main}]}}}}}}}]})");
   const std::vector<api::Value> states = StatesOf(PlayedInSimulator(trial).seen, "hunt-1", 3, Pace::kClock);
   ASSERT_EQ(states.size(), 3U);
   for (size_t step = 0; step < 3; ++step) EXPECT_EQ(states[step]["Job"].size(), step + 1);
@@ -61,7 +76,9 @@ TEST(Rounds, EachStepByTheClockSeesOneMoreJobOfACronJob) {
 }
 
 TEST(Rounds, AnAutoscalerReadsThePlayedMetrics) {
-  Trial trial = WithSteps("metrics", "[{verb: create, target: 1}, {verb: create}]");
+  Trial trial = WithSteps("autoscaler", "[{verb: create, target: 1}, {verb: create}]");
+  trial.objects[1].edits = {*api::ParseYaml(R"({spec: {template: {metadata: {annotations: {example.test/usage: 84m}},
+      spec: {containers: [{name: main, image: main, resources: {requests: {cpu: 100m}}}]}}}})")};
   trial.conditions.pace = Pace::kClock;
   const api::Value scaler = PlayedInSimulator(trial).seen.OfKind("HorizontalPodAutoscaler").at(0);
   EXPECT_EQ(scaler["status"]["currentMetrics"][0]["resource"]["current"]["averageUtilization"].AsInt(), 84);

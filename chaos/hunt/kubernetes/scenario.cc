@@ -69,29 +69,16 @@ Trial TrialOfScenario(const std::string& name) {
   return trial;
 }
 
-std::vector<std::string> WithClockScenarios(std::vector<std::string> names) {
-  for (size_t i = 0; i < names.size(); ++i) {
-    const std::string added = Scenarios()[names[i]]["clockScenario"].str();
-    if (!added.empty() && std::ranges::count(names, added) == 0) names.push_back(added);
-  }
-  return names;
-}
-
-bool NeedsClock(const std::vector<std::string>& names) {
-  return std::ranges::any_of(names, [](const std::string& name) { return Scenarios()[name].Has("clockScenario"); });
-}
-
 std::vector<std::string> PlainScenarios(std::vector<std::string> names) {
   std::erase_if(names,
                 [](const std::string& name) { return name == kDerived || Scenarios()[name]["onlyFeatures"].AsBool(); });
   return names;
 }
 
-std::vector<std::string> WeightedScenarios(const std::vector<std::string>& names, Pace pace) {
+std::vector<std::string> WeightedScenarios(const std::vector<std::string>& names) {
   std::vector<std::string> weighted;
   for (const std::string& name : names) {
-    const Value& scenario = Scenarios()[name];
-    const int64_t weight = pace == Pace::kClock ? scenario["clockWeight"].AsInt() : scenario["weight"].AsInt(1);
+    const int64_t weight = Scenarios()[name]["weight"].AsInt(1);
     if (name != kSamples && name != kDerived) weighted.insert(weighted.end(), static_cast<size_t>(weight), name);
   }
   return weighted;
@@ -113,13 +100,11 @@ Scenario ScenarioOf(const std::string& name) {
           .stories = stories,
           .features = scenario["features"],
           .probed = scenario["probed"],
-          .users = scenario["users"],
           .probes = scenario["probes"].AsInt(),
           .first_probed = static_cast<size_t>(scenario["firstProbed"].AsInt()),
           .spoiled_probes = scenario["spoiledProbes"].AsDouble(),
           .other_objects = scenario["otherObjects"].AsDouble(1),
-          .is_ordered = scenario["ordered"].AsBool(),
-          .has_fixed_nodes = scenario.Has("nodes")};
+          .is_ordered = scenario["ordered"].AsBool()};
 }
 
 const std::vector<Value>& Samples() {

@@ -20,10 +20,10 @@ inline constexpr std::string_view kDerived = "derived";
 std::vector<std::string> ScenarioNames();
 // Returns a trial with the objects of a scenario in scenarios.yaml, and without steps.
 Trial TrialOfScenario(const std::string& name);
-// Returns the names of those that also serve the sweep and the rounds with faults.
+// Returns the names of those that also serve the rounds with random steps and faults.
 std::vector<std::string> PlainScenarios(std::vector<std::string> names);
-// Returns each name as often as its scenario is to be drawn for trials of features at this pace.
-std::vector<std::string> WeightedScenarios(const std::vector<std::string>& names, Pace pace);
+// Returns each name as often as its scenario is to be drawn for trials of features.
+std::vector<std::string> WeightedScenarios(const std::vector<std::string>& names);
 
 // The settings for the trials of features, which scenarios.yaml explains.
 struct Scenario {
@@ -31,13 +31,11 @@ struct Scenario {
   std::vector<std::vector<Step>> stories;
   api::Value features;
   api::Value probed;
-  api::Value users;
   int64_t probes = 0;
   size_t first_probed = 0;
   double spoiled_probes = 0;
   double other_objects = 1;
   bool is_ordered = false;
-  bool has_fixed_nodes = false;
 };
 Scenario ScenarioOf(const std::string& name);
 
@@ -53,10 +51,5 @@ std::string ResourceOfKind(std::string_view kind);
 api::Value SpecPatch(std::string_view field, const api::Value& value);
 // Scaling to `number`, suspending and rolling out, which deserve more weight than the other fields of an object.
 std::vector<Edit> LifecycleEdits(const api::Value& manifest, int64_t number);
-
-// Whether the controller of one of these scenarios acts only by the clock.
-bool NeedsClock(const std::vector<std::string>& names);
-// Adds the scenarios that have the rounds by the clock for those.
-std::vector<std::string> WithClockScenarios(std::vector<std::string> names);
 
 }  // namespace kp::hunt

@@ -3,15 +3,14 @@
 #
 # The other keys are for the trials that combine the features of features.yaml:
 #   onlyFeatures   The scenario has no other trials.
-#   weight         How often it is drawn, by default 1. `clockWeight` is the same for steps by the clock, by default 0.
-#   clockScenario  Its controller acts only by the clock. If --only names it, that scenario adds rounds by the clock.
+#   weight         How often it is drawn, by default 1.
 #   ordered        The objects are created in their order.
 #   steps          Steps that make sense only in this scenario. Those in a list follow each other.
 #   otherObjects   The probability with which each object after the first is created, by default 1.
 #   features       Features by kind, which are preferred to those of features.yaml.
 #   probes         The number of dry runs and reads after each step. They are about the objects from the index `firstProbed`
-#                  on, and about those in `probed`, which are never created. One of the `users` sends them. In the
-#                  share `spoiledProbes`, one field has a boundary value.
+#                  on, and about those in `probed`, which are never created. In the share `spoiledProbes`,
+#                  one field has a boundary value.
 parts:
   - &labels {app: web}
   - &container {name: main, image: "example.test/main:1", ports: [{name: http, containerPort: 8080}]}
@@ -33,27 +32,6 @@ parts:
     kind: Deployment
     metadata: {name: web}
     spec: {replicas: 2, selector: {matchLabels: *labels}, template: *template}
-  - &apart {labelSelector: {matchLabels: *labels}, topologyKey: kubernetes.io/hostname}
-  - &own {name: hunt-namespace, labels: {hunt: hunt-namespace}}
-  - &class {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: *own, provisioner: kubernetes.io/no-provisioner}
-  - &claim {accessModes: [ReadWriteOnce], storageClassName: hunt-namespace, resources: {requests: {storage: 1Gi}}}
-  - &small
-    apiVersion: v1
-    kind: PersistentVolume
-    metadata: {<<: *own, name: hunt-namespace-small}
-    spec:
-      accessModes: [ReadWriteOnce]
-      storageClassName: hunt-namespace
-      capacity: {storage: 2Gi}
-      csi: {driver: disks.example.test, volumeHandle: hunt-namespace-small}
-  - &large
-    <<: *small
-    metadata: {<<: *own, name: hunt-namespace-large}
-    spec:
-      accessModes: [ReadWriteOnce, ReadWriteMany]
-      storageClassName: hunt-namespace
-      capacity: {storage: 5Gi}
-      csi: {driver: disks.example.test, volumeHandle: hunt-namespace-large}
   - &rollout {verb: patch, body: {spec: {template: {metadata: {annotations: {example.test/version: next}}}}}}
   - &rollback {verb: patch, body: {spec: {template: {metadata: {annotations: null}}}}}
   - &scale {verb: request, body: {method: PATCH, path: /web/scale, type: application/merge-patch+json, body: {spec: {replicas: 1}}}}
@@ -71,11 +49,7 @@ parts:
   - &leave {verb: patch-pod, body: {metadata: {labels: {app: other}}}}
   - &return {verb: patch-pod, body: {metadata: {labels: *labels}}}
   - &unready {verb: report-pod, target: 1, body: Unready}
-  - &mounting {<<: *pod, volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}
   - &plain {apiVersion: v1, kind: Pod, metadata: {name: first, labels: *labels}, spec: *pod}
-  - &zone {<<: *apart, topologyKey: topology.kubernetes.io/zone}
-  - &spread {<<: *zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}
-  - &west {matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [west]}]}
 
 scenarios:
   deployment:
@@ -131,14 +105,12 @@ scenarios:
 
   job:
     weight: 4
-    clockWeight: 2
     steps: *finish
     objects:
       - {apiVersion: batch/v1, kind: Job, metadata: {name: task}, spec: {completions: 1, parallelism: 1, template: *task}}
 
   indexed-job:
     weight: 4
-    clockWeight: 4
     features:
       Job:
         - {spec: {backoffLimit: null, backoffLimitPerIndex: 0}}
@@ -155,15 +127,6 @@ scenarios:
         kind: Job
         metadata: {name: task}
         spec: {completionMode: Indexed, completions: 3, parallelism: 2, backoffLimit: 1, template: *task}
-
-  cronjob:
-    weight: 0
-    clockScenario: schedules
-    objects:
-      - apiVersion: batch/v1
-        kind: CronJob
-        metadata: {name: task}
-        spec: {schedule: "* * * * *", jobTemplate: {spec: {template: *task}}}
 
   service:
     probed: [{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: any}}]
@@ -253,248 +216,3 @@ scenarios:
                       properties: {size: {type: integer}, since: {type: string, format: date-time}}
       - {apiVersion: hunt-namespace.test/v1, kind: Widget, metadata: {name: empty}}
       - {apiVersion: hunt-namespace.test/v1, kind: Widget, metadata: {name: plain}, spec: {size: 1}}
-
-  placement:
-    weight: 3
-    onlyFeatures: true
-    nodes: 3
-    objects:
-      - {apiVersion: v1, kind: Pod, metadata: {name: first, labels: *labels}, spec: *pod}
-      - {apiVersion: v1, kind: Pod, metadata: {name: second, labels: *labels}, spec: &large-pod {<<: *pod, containers: [{<<: *container, resources: {requests: {cpu: 1600m}}}]}}
-      - {apiVersion: v1, kind: Pod, metadata: {name: third, labels: *labels}, spec: *large-pod}
-      - {apiVersion: v1, kind: Pod, metadata: {name: fourth}, spec: *large-pod}
-      - {apiVersion: v1, kind: Pod, metadata: {name: fifth, labels: *labels}, spec: *pod}
-      - *budget
-
-  volumes:
-    weight: 3
-    probes: 2
-    features:
-      Pod: [{spec: {nodeSelector: {topology.kubernetes.io/zone: west}}}, {spec: {restartPolicy: Never}}, {metadata: {labels: {tier: front}}}]
-    onlyFeatures: true
-    objects:
-      - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: *claim}
-      - *class
-      - *small
-      - *large
-      - apiVersion: v1
-        kind: Pod
-        metadata: {name: web, labels: *labels}
-        spec: *mounting
-      - {<<: *plain, spec: *mounting}
-    steps:
-      - [{verb: delete}, {verb: delete, target: 4}, {verb: delete, target: 5}, *sync, {verb: create}]
-      - {verb: patch, body: {spec: {resources: {requests: {storage: 4Gi}}}}}
-      - {verb: delete-pod}
-
-  attachments:
-    onlyFeatures: true
-    ordered: true
-    nodes: 3
-    objects:
-      - <<: *small
-        spec: {accessModes: [ReadWriteOncePod], storageClassName: hunt-namespace, capacity: {storage: 2Gi}, csi: {driver: disks.example.test, volumeHandle: hunt-namespace}}
-      - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {<<: *claim, accessModes: [ReadWriteOncePod]}}
-      - {<<: *plain, spec: *mounting}
-      - {<<: *plain, metadata: {name: second}, spec: *mounting}
-    features:
-      Pod: &harmless [{metadata: {labels: {tier: front}}}]
-      PersistentVolumeClaim: *harmless
-      PersistentVolume: [{spec: {nodeAffinity: {required: {nodeSelectorTerms: [*west]}}}}, {spec: {persistentVolumeReclaimPolicy: Delete}}]
-    steps:
-      - - {verb: patch-node, body: &mounted {status: {volumesInUse: [kubernetes.io/csi/disks.example.test^hunt-namespace]}}}
-        - {verb: patch-node, target: 2, body: *mounted}
-        - {verb: delete, target: 3}
-        - {verb: delete, target: 2}
-      - {verb: delete, target: 1}
-
-  stateful-volumes:
-    onlyFeatures: true
-    steps: [[*sync, *scale, *sync, *grow], *rollout]
-    features:
-      StatefulSet:
-        - {spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Retain}}}
-        - {spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Delete}}}
-    objects:
-      - apiVersion: apps/v1
-        kind: StatefulSet
-        metadata: {name: web}
-        spec:
-          replicas: 2
-          serviceName: web
-          selector: {matchLabels: *labels}
-          template: {<<: *template, spec: {<<: *pod, volumes: [{name: scratch, emptyDir: {}}]}}
-          volumeClaimTemplates: [{metadata: {name: data}, spec: *claim}]
-      - *class
-      - *small
-      - *large
-
-  quota:
-    weight: 3
-    probes: 8
-    nodes: 1
-    onlyFeatures: true
-    objects:
-      - {apiVersion: v1, kind: ResourceQuota, metadata: {name: limits}, spec: {hard: {pods: "2"}}}
-      - {apiVersion: v1, kind: LimitRange, metadata: {name: limits}, spec: {limits: [{type: Container, default: {cpu: 500m}}]}}
-      - {apiVersion: v1, kind: Pod, metadata: {name: first, labels: *labels}, spec: *pod}
-      - {apiVersion: v1, kind: Pod, metadata: {name: second}, spec: *pod}
-      - *service
-      - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: *claim}
-
-  endpoints:
-    weight: 2
-    features: {Service: [{metadata: {labels: {tier: back}}}, {spec: {clusterIP: None}}]}
-    probed: [{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: any}}]
-    steps: [{verb: request, target: 2, body: {method: DELETE}}, {verb: patch, target: 1, body: {metadata: {labels: {tier: back}}}}, {verb: patch, target: 1, body: {metadata: {labels: null}}}]
-    onlyFeatures: true
-    objects:
-      - {<<: *service, spec: {ports: [{name: http, port: 80}]}}
-      - {apiVersion: v1, kind: Endpoints, metadata: {name: web}, subsets: [{addresses: [{ip: 192.0.2.1}], ports: [{name: http, port: 80}]}]}
-
-  neighbours:
-    onlyFeatures: true
-    weight: 3
-    nodes: 3
-    objects:
-      - *plain
-      - {<<: *plain, metadata: {name: second, labels: *labels}}
-      - {<<: *plain, metadata: {name: third}}
-      - {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: web}, spec: {replicas: 3, selector: {matchLabels: *labels}, template: *template}}
-    features:
-      Pod:
-        - &far {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*zone]}}}}
-        - &nearer {spec: {affinity: {podAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: *apart}]}}}}
-        - &farther {spec: {affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: *zone}]}}}}
-        - {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{<<: *zone, namespaces: [default]}]}}}}
-        - {spec: {affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: *west}]}}}}
-      StatefulSet:
-        - {spec: {template: *far}}
-        - {spec: {template: *nearer}}
-        - {spec: {template: *farther}}
-        - {spec: {template: {spec: {topologySpreadConstraints: [{<<: *spread, whenUnsatisfiable: ScheduleAnyway}]}}}}
-
-  preemption:
-    onlyFeatures: true
-    weight: 3
-    ordered: true
-    nodes: 2
-    objects:
-      - {<<: *budget, spec: {minAvailable: 2, selector: {matchLabels: *labels}}}
-      - {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: *own, value: 100}
-      - {<<: *plain, spec: *large-pod}
-      - {<<: *plain, metadata: {name: second}, spec: &middle {<<: *large-pod, priorityClassName: hunt-namespace}}
-      - {<<: *plain, metadata: {name: third}, spec: *middle}
-      - {<<: *plain, metadata: {name: fourth, labels: *labels}, spec: *large-pod}
-      - {<<: *plain, metadata: {name: urgent}, spec: {<<: *large-pod, priorityClassName: system-cluster-critical}}
-      - {<<: *plain, metadata: {name: last}, spec: *middle}
-    features:
-      Pod:
-        - {metadata: {labels: {app: other}}}
-        - {spec: {priorityClassName: null}}
-        - {spec: {containers: [{<<: *container, resources: {requests: {cpu: 2600m}}}]}}
-        - {spec: {containers: [{<<: *container, resources: {requests: {cpu: 700m}}}]}}
-
-  devices:
-    onlyFeatures: true
-    weight: 2
-    objects:
-      - {apiVersion: resource.k8s.io/v1, kind: ResourceClaim, metadata: {name: shared}, spec: &devices {devices: {requests: [{name: first, exactly: &device {deviceClassName: hunt-namespace}}]}}}
-      - {apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: *own, spec: {selectors: [{cel: {expression: device.driver == "example.test"}}]}}
-      - apiVersion: resource.k8s.io/v1
-        kind: ResourceSlice
-        metadata: *own
-        spec:
-          driver: example.test
-          nodeName: hunt-namespace
-          pool: {name: hunt-namespace, generation: 1, resourceSliceCount: 1}
-          devices: [{name: small, attributes: {size: {int: 1}}}, {name: large, attributes: {size: {int: 2}}}]
-      - {apiVersion: resource.k8s.io/v1, kind: ResourceClaimTemplate, metadata: {name: own}, spec: {metadata: {labels: *labels}, spec: *devices}}
-      - {<<: *plain, spec: {<<: *pod, restartPolicy: Never, resourceClaims: [{name: device, resourceClaimName: shared}]}}
-      - {<<: *plain, metadata: {name: second}, spec: {<<: *pod, restartPolicy: Never, resourceClaims: [{name: device, resourceClaimTemplateName: own}]}}
-    features:
-      Pod: [{spec: {resourceClaims: [{name: device, resourceClaimName: shared}]}}, {spec: {restartPolicy: Always}}]
-      ResourceClaim:
-        - {spec: {devices: {requests: [{name: first, exactly: {<<: *device, allocationMode: All}}]}}}
-        - {spec: {devices: {requests: [{name: first, exactly: {<<: *device, count: 2}}]}}}
-        - {spec: {devices: {requests: [{name: first, exactly: {<<: *device, selectors: [{cel: {expression: "device.attributes['example.test'].size > 1"}}]}}]}}}
-        - {spec: {devices: {requests: [{name: first, firstAvailable: [{<<: *device, name: many, count: 3}, {<<: *device, name: one}]}]}}}
-        - {spec: {devices: {constraints: [{matchAttribute: example.test/size}]}}}
-
-  # Small controllers restore, complete or remove these objects.
-  housekeeping:
-    onlyFeatures: true
-    ordered: true
-    nodes: 1
-    probes: 6
-    objects:
-      - {apiVersion: v1, kind: ServiceAccount, metadata: {name: web}}
-      - {apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token, metadata: {name: web, annotations: {kubernetes.io/service-account.name: web}}}
-      - {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: *own, aggregationRule: {clusterRoleSelectors: [{matchLabels: {hunt: hunt-namespace}}]}}
-      - {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {<<: *own, name: hunt-namespace-part}, rules: [{nonResourceURLs: [/healthz], verbs: [get]}]}
-    probed:
-      - {apiVersion: v1, kind: ServiceAccount, metadata: {name: default}}
-      - {apiVersion: v1, kind: Node, metadata: *own}
-    steps:
-      - {verb: request, target: 4, body: {method: DELETE, path: /default}}
-      - {verb: patch-node, body: {spec: {unschedulable: true}}}
-      - {verb: patch-node, body: {status: {conditions: [{type: DiskPressure, status: "True"}]}}}
-      - {verb: patch-node, body: {status: {conditions: [{type: DiskPressure, status: "False"}]}}}
-
-  schedules:
-    onlyFeatures: true
-    weight: 0
-    clockWeight: 3
-    steps: [{verb: report-pod, body: Succeeded}, {verb: report-pod, target: 1, body: Succeeded}, {verb: report-pod, target: 2, body: Failed}, {verb: request, target: 1, body: {method: DELETE, query: {propagationPolicy: Background}}}]
-    objects:
-      - apiVersion: batch/v1
-        kind: CronJob
-        metadata: {name: task}
-        spec: {schedule: "* * * * *", jobTemplate: {metadata: {labels: *labels}, spec: {backoffLimit: 0, template: *task}}}
-    probed: [{apiVersion: batch/v1, kind: Job, metadata: {name: any}}]
-
-  # played_servers.h explains where the metrics come from.
-  metrics:
-    onlyFeatures: true
-    weight: 0
-    clockWeight: 4
-    objects:
-      - apiVersion: autoscaling/v2
-        kind: HorizontalPodAutoscaler
-        metadata: {name: web}
-        spec: {scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: web}, maxReplicas: 7}
-      - apiVersion: apps/v1
-        kind: StatefulSet
-        metadata: {name: web}
-        spec:
-          replicas: 2
-          selector: {matchLabels: *labels}
-          template:
-            metadata: {labels: *labels, annotations: {example.test/usage: 84m}}
-            spec: {<<: *pod, containers: [{<<: *container, resources: {requests: {cpu: 150m}}}, {name: second, image: second, resources: {requests: {cpu: 50m}}}]}
-    steps:
-      - {verb: patch-pod, body: {metadata: {annotations: {example.test/usage: 200m}}}}
-      - {verb: patch-pod, body: {metadata: {annotations: {example.test/usage: 1m}}}}
-      - {verb: patch-pod, target: 1, body: {metadata: {annotations: {example.test/usage: null}}}}
-      - *unready
-
-  timeouts:
-    onlyFeatures: true
-    weight: 0
-    clockWeight: 3
-    ordered: true
-    objects:
-      - *deployment
-      - {<<: *plain, metadata: {name: brief}, spec: {<<: *pod, tolerations: [{effect: NoExecute, operator: Exists, tolerationSeconds: 90}]}}
-      - {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}
-      - {apiVersion: v1, kind: Namespace, metadata: *own}
-    probed: [{apiVersion: v1, kind: Node, metadata: *own}]
-    steps:
-      - *rollout
-      - {verb: silence-node}
-      - {verb: delete, target: 3}
-      - {verb: request, target: 4, body: {method: DELETE, path: /hunt-namespace}}
-      - {verb: patch-node, body: {spec: {taints: [{key: node.kubernetes.io/out-of-service, effect: NoExecute}]}}}
-      - {verb: create, target: 2}
-    features:
-      Deployment: [{spec: {minReadySeconds: 80}}, {spec: {progressDeadlineSeconds: 100}}]

@@ -1,49 +1,26 @@
-// `kubeproof hunt kubernetes`: searches a control plane for bugs with generated objects, lifecycles and faults.
+// The two phases of a hunt. Their parameters and results are those of Hunt.
 #pragma once
 
-#include <functional>
-#include <optional>
-#include <set>
 #include <string>
-#include <vector>
 
-#include "chaos/hunt/kubernetes/arena.h"
-#include "chaos/hunt/kubernetes/checkpoint.h"
-#include "chaos/hunt/kubernetes/finding.h"
+#include "chaos/hunt/kubernetes/hunt.h"
 
 namespace kp::hunt {
 
-struct SearchOptions {
-  ArenaOptions arena;
-  std::vector<std::string> focus = {};
-  bool with_faults = true;
-  std::optional<ArenaOptions> peer = {};  // with which trials without a fault are compared
-  // Each round is random, has a new cluster, and depends only on its own seed, counted from that of the arena.
-  bool independent_rounds = false;
-  std::set<std::string> ignored = {};  // groups of symptoms
-  Checkpoint start = {};               // of an earlier search with the same settings
-  // Confirming and shrinking get a third of the time. Other suspects wait for their turn.
-  bool rations_triage = false;
-  bool ignores_known_under_fault = false;  // see IsKnownUnderFault
-};
+// Runs the models with one seed after another. The cluster of SearchWithTrials must not run meanwhile, because its
+// proxies would stand still.
+Status SearchWithModels(const HuntOptions& options, const HuntObserver& observer, Checkpoint& state,
+                        search::Campaign& campaign);
 
-struct SearchEvents {
-  // Is asked before each round.
-  std::function<bool(const Progress&)> goes_on;
-  std::function<void(const Symptom&)> on_suspicion;
-  std::function<Status(const Reproducer&)> on_finding;
-  // Is called after each round and each finding. The checkpoint lacks its settings.
-  std::function<Status(Checkpoint)> on_checkpoint;
-  // Is called at the end.
-  std::function<Status(const Coverage&)> on_coverage;
-  std::function<Duration()> elapsed;
-  // Is called at the end, for each suspicion that there was no time to examine.
-  std::function<Status(const Reproducer&)> on_unexamined;
-  // Whether a finding has decided the verdict. One that the user tolerates has not.
-  std::function<bool()> has_failed;
-};
+// Plays rounds of generated trials, and confirms and shrinks what they show.
+Status SearchWithTrials(const HuntOptions& options, const HuntObserver& observer, Checkpoint& state,
+                        search::Campaign& campaign);
 
-// Returns kAborted after Ctrl-C, and kUnavailable if no cluster works. `progress` is valid in every case.
-Status Search(const SearchOptions& options, const SearchEvents& events, Progress& progress);
+// Returns a line such as "1 finding in 96 trials; 2 of 3 rounds had an effective fault, ...".
+std::string SummaryOf(const Progress& progress);
+
+inline Status SaveCheckpoint(const Checkpoint& state, const search::Campaign& campaign) {
+  return campaign.directory().Save("checkpoint.json", ToJson(state));
+}
 
 }  // namespace kp::hunt

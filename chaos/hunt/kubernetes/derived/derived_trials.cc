@@ -78,12 +78,6 @@ Dimensions DerivedTrials::OfTrials(bool with_extensions) const {
   return {{"objects", kinds}, {"history", Histories()}, {"environment", Environments()}};
 }
 
-size_t DerivedTrials::possible_pairs() const {
-  Dimensions all = OfTrials(/*with_extensions=*/true);
-  all.merge(OfRounds());
-  return Pairs::Possible(all);
-}
-
 // A fault of one resource tells little about a trial without it, so such a trial is drawn again a few times.
 Trial DerivedTrials::DrawTrial(const Dimensions& dimensions, const Choice& round, const std::string& resource,
                                Random& random) {

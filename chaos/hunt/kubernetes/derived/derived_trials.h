@@ -26,9 +26,6 @@ class DerivedTrials {
   void Keep(const Trial& trial);
   void Forget() { *this = DerivedTrials(vocabulary_, options_); }
 
-  size_t covered_pairs() const { return pairs_.covered(); }
-  size_t possible_pairs() const;
-
  private:
   Trial DrawTrial(const Dimensions& dimensions, const Choice& round, const std::string& resource, Random& random);
   Dimensions OfRounds() const;

@@ -14,8 +14,7 @@ TEST(DerivedTrials, FewDrawsCoverAllPairs) {
   Pairs pairs;
   Random random(1);
   for (int i = 0; i < 20; ++i) pairs.Use(pairs.Draw(dimensions, {}, random));  // of 81 combinations
-  EXPECT_EQ(Pairs::Possible(dimensions), 54U);
-  EXPECT_EQ(pairs.covered(), 54U);
+  EXPECT_EQ(pairs.covered(), 54U);  // 6 pairs of dimensions, with 9 pairs of values each
 }
 
 TEST(DerivedTrials, NoRecordedObjectCausesAWarningThatCountsAsABug) {

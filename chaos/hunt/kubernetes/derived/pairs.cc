@@ -37,15 +37,4 @@ void Pairs::Use(const Choice& choice) {
   for (const std::string& pair : PairsOf(choice)) used_.insert(pair);
 }
 
-size_t Pairs::Possible(const Dimensions& dimensions) {
-  size_t pairs = 0;
-  size_t earlier = 0;
-  for (const auto& [name, values] : dimensions) {
-    const size_t count = std::set(values.begin(), values.end()).size();
-    pairs += earlier * count;
-    earlier += count;
-  }
-  return pairs;
-}
-
 }  // namespace kp::hunt

@@ -20,7 +20,6 @@ class Pairs {
   void Use(const Choice& choice);
 
   size_t covered() const { return used_.size(); }
-  static size_t Possible(const Dimensions& dimensions);
 
  private:
   std::set<std::string> used_;
