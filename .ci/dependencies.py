@@ -36,7 +36,7 @@ FOR_EXPERIMENTS = ["chaos", "chaos/agent", "chaos/agent/host", "chaos/api", "fix
                    "reference/transport"]
 # The engines of commands put together what is in their layer and below it, but do not know the command line.
 ENGINES = ["chaos/audit/charts", "chaos/audit/workloads", "chaos/experiments/host", "chaos/experiments/install",
-           "chaos/hunt/kubernetes", "chaos/spread", "chaos/torture", "conformance/engine", "conformance/compare",
+           "chaos/hunt/kubernetes", "chaos/spread", "conformance/engine", "conformance/compare",
            "chaos/history"]
 TOOLS = ["fixtures", "fixtures/options", "fixtures/user", "conformance", "chaos", "chaos/agent", "chaos/agent/host",
          "chaos/api", "chaos/experiments", "chaos/hunt/operators", "chaos/hunt/search", "properties", "reports",
@@ -108,7 +108,8 @@ ARROWS: dict[str, list[str]] = {
     "chaos/hunt/operators": ["chaos/api", "fixtures", "fixtures/user", "properties", "reports", BASE, "reference/api",
                              "reference/runtime", "reference/runtime/posix", "reference/transport", "reference/wire",
                              "reference/client", "reference/containers", "reference/containers/kernel",
-                             "reference/addons/dns", "reference/cel", "chaos/hunt/search", "fixtures/install"],
+                             "reference/addons/dns", "reference/cel", "chaos/hunt/search", "fixtures/install",
+                             "chaos/agent/host"],
     # It knows no generator and no oracle.
     "chaos/hunt/search": ["fixtures", "fixtures/user", "reports", "reports/runs", BASE, "reference/api",
                           "reference/containers/kernel"],

@@ -44,7 +44,7 @@ class Finding(NamedTuple):
 # are not looked at. Determinism rests on these: what a simulated process must not do, nobody may.
 POSIX = ["reference/runtime/posix"]
 ROOTS = [*POSIX, "reference/runtime/subprocess", "bindings", "fixtures/host", "fixtures/options", "fixtures/user",
-         "fixtures/install", "chaos/experiments/host", "chaos/torture", "conformance/engine", "conformance/compare",
+         "fixtures/install", "chaos/experiments/host", "conformance/engine", "conformance/compare",
          "reports/runs", "chaos/history"]
 # Containers are processes, mounts and kernel interfaces. Time and chance come from Env there, too, but for the
 # supervisor, which has none.

@@ -15,7 +15,6 @@ kp_embed(chaos/hunt/kubernetes kp::hunt EmbeddedHuntVocabulary chaos/hunt/kubern
 kp_embed(chaos/hunt/kubernetes kp::hunt EmbeddedKnownFindings chaos/hunt/kubernetes/known/*.yaml)
 kp_folder(chaos/spread SPEED COLD)
 kp_folder(chaos/history SPEED COLD)
-kp_folder(chaos/torture SPEED COLD)
 kp_folder(chaos/api SPEED COLD)
 kp_folder(chaos/hunt/operators SPEED COLD LIBS ${KP_SECCOMP})
 kp_folder(chaos/audit/charts SPEED COLD LIBS ${KP_RE2})

@@ -1,5 +1,6 @@
 // All of a store's API, in the words of the checkers of revisions, watches and leases. A watch listens for a while and
-// tells what it heard.
+// tells what it heard. Its call may also have "for", which is that time in nanoseconds, "until", which is a revision
+// whose events end it early, and "progress", which requests a progress notification.
 #include "properties/workloads/clients.h"
 #include "properties/workloads/store_words.h"
 #include "reference/store/etcd.pb.h"
@@ -23,7 +24,8 @@ class Listening final : public client::EtcdWatchHandler {
                                      .start_revision = call.value["revision"].AsInt(),
                                      .prev_kv = call.value["prev"].AsBool()};
     watch_ = store.Watch(options, this);
-    end_.Start(kListening, [this] { End(); });
+    if (call.value["progress"].AsBool()) watch_->RequestProgress();
+    end_.Start(Duration(call.value["for"].AsInt(kListening.count())), [this] { End(); });
   }
 
   void OnCreated(int64_t revision) override { Hear(revision, {{"created", true}}); }
@@ -36,6 +38,7 @@ class Listening final : public client::EtcdWatchHandler {
       heard.push_back(event.previous ? told.With("prev", PairOf(*event.previous)) : told);
     }
     Hear(revision, {{"events", Value::Array(std::move(heard))}});
+    if (events.back().kv.mod_revision >= call_.value["until"].AsInt(INT64_MAX)) end_.Start(0s, [this] { End(); });
   }
 
   void OnEnd(const Status&, int64_t compact_revision) override {

@@ -94,6 +94,14 @@ Status ReadStoreHuntFlags(const std::string& target, int argc, char** argv, Stor
   return flags.CheckExceptions({.name = "without random workloads", .ignores = {"seed"}});
 }
 
+std::string StoreReplayCommand(const chaos::HuntOptions& options, const std::string& name, bool is_workload) {
+  search::Replay replay{options.etcd.empty() ? "hunt store" : "hunt etcd", {}, {"--only", name}};
+  if (is_workload) replay.arguments = {"--no-recipes", "--only", name, "--seed", std::to_string(options.seed)};
+  if (!options.etcd.empty()) replay.selection = {"--etcd", options.etcd};
+  if (options.mutant != ActiveMutant()) replay.selection = {"--mutant", options.mutant};
+  return search::ReplayCommand(replay);
+}
+
 void PrintStoreSummary(const std::string& server, const search::Campaign& campaign) {
   size_t recipes = 0;
   for (const search::Trial& trial : campaign.ledger().trials) {
@@ -117,11 +125,9 @@ int HuntStore(const std::string& target, int argc, char** argv) {
   if (!campaign.ok()) return Complain("hunt", campaign.status().message(), kUsage);
   const chaos::HuntOptions& options = wanted.options;
   reports::RunRecord run = BeginRun({argv, argv + argc});
-  const Status status = chaos::RunHunt(options, *campaign, AnnounceFinding, run.server);
+  const Status status =
+      chaos::RunHunt(options, {AnnounceFinding, std::bind_front(StoreReplayCommand, options)}, *campaign, run.server);
   if (status.ok()) PrintStoreSummary(run.server, *campaign);
-  if (!options.only.empty()) campaign->claim().Limit("--only selected " + Join(options.only, ", "));
-  if (options.only.empty() && !options.recipes) campaign->claim().Limit("--no-recipes left out the reproducers");
-  if (options.only.empty() && !options.workloads) campaign->claim().Limit("--no-workloads left out the workloads");
   run.backends = {"process"};
   run.seed = options.seed;
   run.mutant = options.mutant;

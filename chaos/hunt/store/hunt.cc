@@ -7,7 +7,6 @@
 #include "fixtures/backends/start_cluster.h"
 #include "properties/history/formats.h"
 #include "reference/api/codecs/json.h"
-#include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos {
@@ -37,9 +36,8 @@ std::vector<std::string> PlanOf(const HuntOptions& options) {
 
 class Hunt {
  public:
-  Hunt(const HuntOptions& options, search::Campaign& campaign,
-       const std::function<void(const std::string& id)>& on_finding, std::string& server)
-      : options_(options), campaign_(campaign), on_finding_(on_finding), server_(server) {}
+  Hunt(const HuntOptions& options, const HuntObserver& observer, search::Campaign& campaign, std::string& server)
+      : options_(options), observer_(observer), campaign_(campaign), server_(server) {}
 
   Status Run() {
     campaign_.Plan(PlanOf(options_));
@@ -85,7 +83,8 @@ class Hunt {
     const Duration time = Elapsed() - started;
     if (!wrong.ok()) return campaign_.Record({recipe.id, End::kNotRun, wrong.status().ToString(), time});
     if (wrong->empty()) return campaign_.Record({recipe.id, End::kPassed, "", time});
-    const Status kept = Keep({recipe.id, *wrong, recipe.record}, recipe.rule, time, session, {"--only", recipe.id});
+    const Status kept = Keep({recipe.id, *wrong, recipe.record}, recipe.rule, time, session,
+                             observer_.replay_command(recipe.id, /*is_workload=*/false));
     if (!kept.ok()) return kept;
     return campaign_.Record({recipe.id, End::kFailed, "", time});
   }
@@ -94,13 +93,13 @@ class Hunt {
     const Duration started = Elapsed();
     auto cluster = Start(workload.members, workload.flags);
     if (!cluster.ok()) return cluster.status();
-    Session session(**cluster, /*brief=*/true);
+    Session session(**cluster);
     const RoundEnd end = workload.run(session, Random(seed), options_.round);
     if (search::IsInterrupted()) return Status::Ok();
     for (const Anomaly& anomaly : end.anomalies) {
       if (std::ranges::count(campaign_.ledger().findings, anomaly.kind, &search::Counterexample::id) > 0) continue;
       Status kept = Keep(anomaly, workload.help, Elapsed() - general, session,
-                         {"--no-recipes", "--only", workload.name, "--seed", std::to_string(options_.seed)});
+                         observer_.replay_command(workload.name, /*is_workload=*/true));
       if (!kept.ok()) return kept;
     }
     return campaign_.Record({name, end.anomalies.empty() ? end.otherwise : End::kFailed,
@@ -109,11 +108,7 @@ class Hunt {
 
   // The folder of one finding: what was wrong, what shows it, all that was asked and answered, and how to see it again.
   Status Keep(const Anomaly& anomaly, const std::string& promise, Duration after, const Session& session,
-              const std::vector<std::string>& choice) {
-    search::Replay replay{options_.etcd.empty() ? "hunt store" : "hunt etcd", {}, choice};
-    if (!options_.etcd.empty()) replay.selection = {"--etcd", options_.etcd};
-    if (options_.mutant != ActiveMutant()) replay.selection = {"--mutant", options_.mutant};
-    const std::string command = search::ReplayCommand(replay);
+              const std::string& command) {
     const reports::Finding finding{
         .rule = anomaly.kind,
         .object = options_.etcd.empty() ? "store" : "etcd",
@@ -125,7 +120,7 @@ class Hunt {
                                          {"seen", anomaly.what},
                                          {"record", anomaly.record},
                                          {"seconds", std::chrono::duration<double>(after).count()}});
-    on_finding_(finding.rule);
+    observer_.on_finding(finding.rule);
     if (Status reported = campaign_.Report({anomaly.kind, {finding}, command}); !reported.ok()) return reported;
     return campaign_.directory().SaveAll(
         anomaly.kind, {{"history.jsonl", history},
@@ -135,8 +130,8 @@ class Hunt {
   }
 
   const HuntOptions& options_;
+  const HuntObserver& observer_;
   search::Campaign& campaign_;
-  const std::function<void(const std::string& id)>& on_finding_;
   std::string& server_;
 };
 
@@ -161,9 +156,12 @@ bool SelectsAWorkload(const HuntOptions& options) {
          std::ranges::any_of(Workloads(), [&](const Workload& workload) { return IsNamed(options, workload.name); });
 }
 
-Status RunHunt(const HuntOptions& options, search::Campaign& campaign,
-               const std::function<void(const std::string& id)>& on_finding, std::string& server) {
-  return Hunt(options, campaign, on_finding, server).Run();
+Status RunHunt(const HuntOptions& options, const HuntObserver& observer, search::Campaign& campaign,
+               std::string& server) {
+  if (!options.only.empty()) campaign.claim().Limit("--only selected " + Join(options.only, ", "));
+  if (options.only.empty() && !options.recipes) campaign.claim().Limit("--no-recipes left out the reproducers");
+  if (options.only.empty() && !options.workloads) campaign.claim().Limit("--no-workloads left out the workloads");
+  return Hunt(options, observer, campaign, server).Run();
 }
 
 }  // namespace kp::chaos

@@ -14,7 +14,7 @@ struct HuntOptions {
   std::string program = "/proc/self/exe";  // the kubeproof binary
   std::string etcd;                        // a stock etcd's binary; "": our own store
   std::string mutant;                      // switched on in our own store
-  Duration round = 12s;                    // of general use, on one cluster
+  Duration round = 14s;                    // of faults during general use, on one cluster
   uint64_t seed = 1;
   bool recipes = true;
   bool workloads = true;
@@ -25,9 +25,15 @@ struct HuntOptions {
 Status CheckSelection(const HuntOptions& options);
 bool SelectsAWorkload(const HuntOptions& options);
 
-// Records its trials and findings in `campaign`, and calls `on_finding` at once. A finding's rule is the ID of its
-// recipe or the kind of its anomaly, and names its folder. `server` is valid also after an error.
-Status RunHunt(const HuntOptions& options, search::Campaign& campaign,
-               const std::function<void(const std::string& id)>& on_finding, std::string& server);
+struct HuntObserver {
+  // A finding's ID is that of its recipe or the kind of its anomaly, and names its directory.
+  std::function<void(const std::string& id)> on_finding;
+  // Returns the command with which the user can run only this recipe or workload again.
+  std::function<std::string(const std::string& name, bool is_workload)> replay_command;
+};
+
+// Records its trials, findings and limits in `campaign`. `server` is valid also after an error.
+Status RunHunt(const HuntOptions& options, const HuntObserver& observer, search::Campaign& campaign,
+               std::string& server);
 
 }  // namespace kp::chaos

@@ -28,9 +28,8 @@ class HuntTest : public testing::Test {
     options.program = KP_PROGRAM;
     search::Campaign campaign({.time = time, .directory = *search::RunDirectory::Open(folder_)});
     std::string server;
-    EXPECT_EQ(RunHunt(
-                  options, campaign, [](const std::string&) {}, server),
-              Status::Ok());
+    const HuntObserver observer{[](const std::string&) {}, [](const std::string& name, bool) { return name; }};
+    EXPECT_EQ(RunHunt(options, observer, campaign, server), Status::Ok());
     EXPECT_EQ(campaign.CountOf(search::End::kNotRun), 0);
     EXPECT_GT(campaign.coverage().effective, 0);
     std::vector<std::string> ids;

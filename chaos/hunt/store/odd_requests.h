@@ -4,6 +4,7 @@
 
 #include <optional>
 
+#include "chaos/hunt/store/session.h"
 #include "chaos/hunt/store/watch_judge.h"
 #include "reference/base/random.h"
 

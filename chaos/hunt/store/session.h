@@ -18,11 +18,8 @@ namespace kp::chaos {
 
 class Session {
  public:
-  // A brief one leaves watch replies off the record: under heavy traffic they are all there is to do.
-  explicit Session(fixtures::StoreCluster& cluster, bool brief = false)
-      : cluster_(cluster), started_(cluster.env().Now()), brief_(brief) {}
+  explicit Session(fixtures::StoreCluster& cluster) : cluster_(cluster), started_(cluster.env().Now()) {}
 
-  bool brief() const { return brief_; }
   fixtures::StoreCluster& cluster() { return cluster_; }
   fixtures::FaultPort& faults() { return *cluster_.faults(); }
   transport::GrpcChannel& Channel(int member);
@@ -43,7 +40,6 @@ class Session {
  private:
   fixtures::StoreCluster& cluster_;
   const Time started_;
-  const bool brief_;
   std::map<int, std::unique_ptr<client::EtcdClient>> clients_;
   std::vector<history::Event> history_;
 };

@@ -2,43 +2,38 @@
 
 #include <map>
 
-#include "properties/checkers/store/watch_checker.h"
+#include "chaos/hunt/store/load.h"
+#include "properties/checkers/store/words.h"
 
 namespace kp::chaos {
 namespace {
 
 using checkers::store::WatchChecker;
+using checkers::store::WatchEvent;
 using checkers::store::WatchViolation;
+using history::Operation;
 
-api::Value ToValue(const SeenEvent& event) {
+api::Value ToValue(const WatchEvent& event) {
   return api::Obj({{"revision", event.revision}, {"key", event.key}, {"type", event.is_delete ? "delete" : "put"}});
 }
 
-// The watches of a stream by their IDs, without those with a negative start, which no server has to accept.
-std::map<int64_t, WatchChecker> FollowWatches(const WatchedStream& stream) {
-  std::map<int64_t, WatchChecker> watches;
-  std::set<int64_t> ignored;
-  size_t created = 0;
-  for (const WatchReply& reply : stream.replies) {
-    if (reply.created && created < stream.requests.size()) {
-      const int64_t start = stream.requests[created++].start_revision;
-      if (start < 0) {
-        ignored.insert(reply.watch_id);
-        continue;
-      }
-      ignored.erase(reply.watch_id);
-      (watches[reply.watch_id] = WatchChecker(start)).TakeCreation(reply.revision);
-    }
-    if (reply.created || reply.canceled) continue;
-    if (reply.events.empty()) {
-      for (auto& [id, watch] : watches) {
-        if (id == reply.watch_id || reply.watch_id < 0) watch.TakeNotice(reply.revision);
-      }
-    } else if (!ignored.contains(reply.watch_id)) {
-      watches[reply.watch_id].TakeResponse(reply.events);
-    }
+WatchChecker Follow(const Operation& watch) {
+  WatchChecker checker(watch.input["revision"].AsInt());
+  for (const api::Value& response : watch.output["responses"].items()) {
+    if (response["created"].AsBool()) checker.TakeCreation(response["revision"].AsInt());
+    if (response["progress"].AsBool()) checker.TakeNotice(response["revision"].AsInt());
+    checker.TakeResponse(EventsOfResponse(response));
   }
-  return watches;
+  return checker;
+}
+
+std::set<WatchEvent> KnownChanges(const std::vector<Operation>& operations) {
+  std::set<WatchEvent> known;
+  const checkers::store::Log log = checkers::store::ReadLog(operations);
+  for (const auto& [key, changes] : log.keys()) {
+    for (const auto& [revision, change] : changes) known.insert({revision, key, change.deleted});
+  }
+  return known;
 }
 
 // Gives a violation its kind, and the known bug that looks like it. `what` is only an addition to its text.
@@ -66,32 +61,34 @@ Anomaly Classify(const WatchViolation& violation, const std::set<int64_t>& compa
 
 }  // namespace
 
-std::vector<Anomaly> JudgeWatches(const std::vector<WatchedStream>& streams, std::set<SeenEvent> known,
-                                  const std::set<int64_t>& compactions) {
-  std::set<int> odd_members;
-  for (const WatchedStream& stream : streams) {
-    for (const WatchRequest& request : stream.requests) {
-      if (request.start_revision < 0) odd_members.insert(stream.member);
-    }
-    for (const WatchReply& reply : stream.replies) known.insert(reply.events.begin(), reply.events.end());
+std::vector<Anomaly> JudgeWatches(const std::vector<Operation>& operations, int clients, int members) {
+  const std::set<WatchEvent> known = KnownChanges(operations);
+  std::set<int64_t> compactions;  // one that failed may have taken effect
+  std::set<int64_t> odd_members;
+  for (const Operation& operation : operations) {
+    const int64_t revision = operation.input["revision"].AsInt();
+    if (operation.function == "compact") compactions.insert(revision);
+    if (operation.function == "watch" && revision < 0) odd_members.insert(operation.process % clients % members);
   }
   std::map<std::string, Anomaly> by_kind;
-  for (const WatchedStream& stream : streams) {
-    for (auto& [id, watch] : FollowWatches(stream)) {
-      watch.CheckComplete(known);
-      for (const WatchViolation& violation : watch.violations()) {
-        // A hunt looks for events that a client misses or gets twice, and a late notification causes neither.
-        if (violation.kind == WatchViolation::Kind::kStaleNotice) continue;
-        Anomaly anomaly = Classify(violation, compactions, odd_members.contains(stream.member));
-        anomaly.what = "a watch from revision " + std::to_string(watch.complete_from()) + " at member " +
-                       std::to_string(stream.member) + " " + violation.text + anomaly.what;
-        anomaly.core = api::Obj({{"member", stream.member},
-                                 {"start", watch.complete_from()},
-                                 {"last", violation.last ? ToValue(*violation.last) : api::Value()},
-                                 {"noticed", violation.noticed},
-                                 {"event", ToValue(violation.event)}});
-        by_kind.try_emplace(anomaly.kind, anomaly);
-      }
+  for (const Operation& operation : operations) {
+    // No server has to accept a negative start.
+    if (operation.function != "watch" || operation.input["revision"].AsInt() < 0) continue;
+    const int64_t member = operation.process % clients % members;
+    WatchChecker watch = Follow(operation);
+    watch.CheckComplete(known);
+    for (const WatchViolation& violation : watch.violations()) {
+      // A hunt looks for events that a client misses or gets twice, and a late notification causes neither.
+      if (violation.kind == WatchViolation::Kind::kStaleNotice) continue;
+      Anomaly anomaly = Classify(violation, compactions, odd_members.contains(member));
+      anomaly.what = "a watch from revision " + std::to_string(watch.complete_from()) + " at member " +
+                     std::to_string(member) + " " + violation.text + anomaly.what;
+      anomaly.core = api::Obj({{"member", member},
+                               {"start", watch.complete_from()},
+                               {"last", violation.last ? ToValue(*violation.last) : api::Value()},
+                               {"noticed", violation.noticed},
+                               {"event", ToValue(violation.event)}});
+      by_kind.try_emplace(anomaly.kind, anomaly);
     }
   }
   std::vector<Anomaly> anomalies;

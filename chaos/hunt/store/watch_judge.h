@@ -2,19 +2,12 @@
 // an event that one of them saw happened, so all whom it concerns must have seen it.
 #pragma once
 
-#include <set>
 #include <string>
 #include <vector>
 
-#include "chaos/hunt/store/watch_probe.h"
+#include "properties/history/operation.h"
 
 namespace kp::chaos {
-
-struct WatchedStream {
-  int member = 0;
-  std::vector<WatchRequest> requests;  // watches of all keys
-  std::vector<WatchReply> replies;
-};
 
 // Something that no right server does.
 struct Anomaly {
@@ -24,8 +17,8 @@ struct Anomaly {
   api::Value core;     // the few facts that show it
 };
 
-// At most one of each kind.
-std::vector<Anomaly> JudgeWatches(const std::vector<WatchedStream>& streams, std::set<SeenEvent> known,
-                                  const std::set<int64_t>& compactions);
+// Returns at most one anomaly of each kind. The operations are those of RunLoad with so many clients and members, and
+// each watch among them covers all keys that are written.
+std::vector<Anomaly> JudgeWatches(const std::vector<history::Operation>& operations, int clients, int members);
 
 }  // namespace kp::chaos

@@ -9,20 +9,31 @@ namespace {
 using testing::ElementsAre;
 using testing::IsEmpty;
 
-WatchReply Created(int64_t revision) { return {.revision = revision, .created = true}; }
-WatchReply Notice(int64_t revision) { return {.watch_id = -1, .revision = revision}; }
-WatchReply Puts(std::vector<int64_t> revisions) {
-  WatchReply reply;
-  for (const int64_t revision : revisions) reply.events.push_back({revision, "k", false});
-  reply.revision = revisions.back();
-  return reply;
+using api::Obj;
+using api::Value;
+using history::EventType;
+using history::Operation;
+
+Value Created(int64_t revision) { return Obj({{"revision", revision}, {"created", true}}); }
+Value Notice(int64_t revision) { return Obj({{"revision", revision}, {"progress", true}}); }
+Value Puts(const std::vector<int64_t>& revisions) {
+  std::vector<Value> events;
+  for (const int64_t revision : revisions)
+    events.push_back(Obj({{"type", "put"}, {"kv", Obj({{"key", "k"}, {"mod", revision}})}}));
+  return Obj({{"revision", revisions.back()}, {"events", Value::Array(events)}});
 }
 
-std::vector<std::string> Kinds(int64_t start, std::vector<WatchReply> replies, const std::set<SeenEvent>& known = {},
-                               const std::set<int64_t>& compactions = {}) {
+Operation Done(const std::string& function, const Value& input, const Value& output) {
+  return {.function = function, .input = input, .output = output, .outcome = EventType::kOk};
+}
+Operation Write(const std::string& function, int64_t revision) {
+  return Done(function, Obj({{"key", "k"}}), Obj({{"revision", revision}, {"deleted", 1}}));
+}
+
+std::vector<std::string> Kinds(int64_t start, const std::vector<Value>& responses, std::vector<Operation> all = {}) {
+  all.push_back(Done("watch", Obj({{"revision", start}}), Obj({{"responses", Value::Array(responses)}})));
   std::vector<std::string> kinds;
-  const WatchedStream stream{.requests = {{.start_revision = start}}, .replies = std::move(replies)};
-  for (const Anomaly& anomaly : JudgeWatches({stream}, known, compactions)) kinds.push_back(anomaly.kind);
+  for (const Anomaly& anomaly : JudgeWatches(all, 1, 1)) kinds.push_back(anomaly.kind);
   return kinds;
 }
 
@@ -31,7 +42,7 @@ TEST(JudgeWatches, FindsNothingWrongWithAWholeWatch) {
 }
 
 TEST(JudgeWatches, AWatchFromNowNeedNotHaveWhatWasBefore) {
-  EXPECT_THAT(Kinds(0, {Created(5), Puts({6})}, {{4, "k", false}, {5, "k", false}}), IsEmpty());
+  EXPECT_THAT(Kinds(0, {Created(5), Puts({6})}, {Write("put", 4), Write("put", 5)}), IsEmpty());
 }
 
 TEST(JudgeWatches, AWatchFromNowMayHaveWhatCameBeforeItsReply) {
@@ -39,7 +50,7 @@ TEST(JudgeWatches, AWatchFromNowMayHaveWhatCameBeforeItsReply) {
 }
 
 TEST(JudgeWatches, SeesWhatIsLostRepeatedOrDisordered) {
-  EXPECT_THAT(Kinds(2, {Created(9), Puts({2, 4})}, {{3, "k", false}}), ElementsAre("event-lost"));
+  EXPECT_THAT(Kinds(2, {Created(9), Puts({2, 4})}, {Write("put", 3)}), ElementsAre("event-lost"));
   EXPECT_THAT(Kinds(2, {Created(9), Puts({2}), Puts({2})}), ElementsAre("event-repeated"));
   EXPECT_THAT(Kinds(2, {Created(9), Puts({3}), Puts({2})}), ElementsAre("event-out-of-order"));
   EXPECT_THAT(Kinds(7, {Created(9), Puts({3})}), ElementsAre("event-before-start"));
@@ -47,12 +58,14 @@ TEST(JudgeWatches, SeesWhatIsLostRepeatedOrDisordered) {
 }
 
 TEST(JudgeWatches, ANoticePromisesThatNothingIsMissing) {
-  EXPECT_THAT(Kinds(2, {Created(9), Notice(5)}, {{3, "k", false}}), ElementsAre("event-after-notice"));
-  EXPECT_THAT(Kinds(2, {Created(9), Puts({4}), Notice(5)}, {{3, "k", false}}), ElementsAre("event-lost"));
+  EXPECT_THAT(Kinds(2, {Created(9), Notice(5)}, {Write("put", 3)}), ElementsAre("event-after-notice"));
+  EXPECT_THAT(Kinds(2, {Created(9), Puts({4}), Notice(5)}, {Write("put", 3)}), ElementsAre("event-lost"));
 }
 
 TEST(JudgeWatches, NamesTheDeletionThatACompactionSwallowed) {
-  EXPECT_THAT(Kinds(3, {Created(9), Puts({4, 5})}, {{3, "k", true}}, {3}), ElementsAre("deletion-lost-at-compaction"));
+  const Operation compaction = Done("compact", Obj({{"revision", 3}}), {});
+  EXPECT_THAT(Kinds(3, {Created(9), Puts({4, 5})}, {Write("put", 2), Write("delete", 3), compaction}),
+              ElementsAre("deletion-lost-at-compaction"));
 }
 
 }  // namespace

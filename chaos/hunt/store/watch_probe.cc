@@ -21,9 +21,7 @@ class WatchProbe::Handler : public transport::GrpcClientStreamHandler {
       seen.events.push_back({event.kv().mod_revision(), event.kv().key(), event.type() == mvccpb::Event::DELETE});
     }
     probe_.replies_.push_back(std::move(seen));
-    if (!probe_.session_.brief()) {
-      probe_.session_.Record(history::EventType::kInfo, probe_.member_, "Watch reply", ToValue(reply));
-    }
+    probe_.session_.Record(history::EventType::kInfo, probe_.member_, "Watch reply", ToValue(reply));
   }
   void OnEnd(const Status& status) override {
     probe_.ended_ = true;
@@ -44,7 +42,6 @@ WatchProbe::WatchProbe(Session& session, int member, const std::string& token)
 WatchProbe::~WatchProbe() = default;
 
 void WatchProbe::Create(const WatchRequest& request) {
-  requests_.push_back(request);
   etcdserverpb::WatchRequest message;
   auto* create = message.mutable_create_request();
   create->set_key(request.key);

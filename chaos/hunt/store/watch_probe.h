@@ -37,8 +37,6 @@ class WatchProbe {
   void Create(const WatchRequest& request);
   void RequestProgress();
 
-  int member() const { return member_; }
-  const std::vector<WatchRequest>& requests() const { return requests_; }
   const std::vector<WatchReply>& replies() const { return replies_; }
   // Of all replies, in the order of arrival.
   std::vector<SeenEvent> Events() const;
@@ -48,7 +46,6 @@ class WatchProbe {
   class Handler;
   Session& session_;
   const int member_;
-  std::vector<WatchRequest> requests_;
   std::vector<WatchReply> replies_;
   bool ended_ = false;
   std::unique_ptr<Handler> handler_;

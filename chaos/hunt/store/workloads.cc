@@ -2,17 +2,21 @@
 
 #include <algorithm>
 
+#include "chaos/faults/await_healthy.h"
 #include "chaos/faults/nemesis.h"
 #include "chaos/hunt/search/time_budget.h"
-#include "chaos/hunt/store/lease_traffic.h"
 #include "chaos/hunt/store/odd_requests.h"
 #include "chaos/hunt/store/traffic.h"
+#include "properties/checkers/checker.h"
 #include "reference/store/etcd.pb.h"
 
 namespace kp::chaos {
 namespace {
 
-constexpr Duration kCatchUp = 1s;  // for watchers, when all is well again
+using history::Event;
+using history::EventType;
+
+constexpr Duration kCatchUp = 2s;  // for watchers, after the last fault
 
 // Of processes and links; and of the power, where the host can cut it.
 std::vector<Choice> MostFaults(fixtures::FaultPort& port) {
@@ -25,19 +29,28 @@ std::vector<Choice> MostFaults(fixtures::FaultPort& port) {
   return choices;
 }
 
-// Faults while `work` is done, then a whole cluster again. Every fault is on the record.
-RoundEnd Under(Session& session, NemesisOptions options, Duration time) {
+// Runs the load, with faults for so long, and then waits for a healthy cluster. The session records every fault.
+RoundEnd UnderFaults(Session& session, const StoreLoad& load, NemesisOptions options, Duration time,
+                     std::vector<Event>& events) {
   Nemesis nemesis(session.cluster(), std::move(options));
   nemesis.Start();
-  session.Sleep(time);
+  runtime::Timer end(session.cluster().env());
+  end.Start(time, [&] { nemesis.Stop(); });
+  events = RunLoad(session.cluster(), load, [&] { return !nemesis.active(); });
   if (search::IsInterrupted()) return {{}, search::End::kNotRun, "interrupted"};
-  const bool recovered = nemesis.Settle();
+  const bool recovered = AwaitHealthy(session.cluster(), 60s);
   for (const reports::TimelineEntry& entry : nemesis.log()) {
     session.Note(entry.event + " " + entry.detail, std::chrono::duration<double>(entry.at).count());
   }
   if (!recovered) return {{}, search::End::kNotRun, "the store did not recover from its faults in time"};
   const bool was_hit = std::ranges::any_of(nemesis.tallies(), [](const auto& tally) { return tally.second.bit > 0; });
   return was_hit ? RoundEnd() : RoundEnd{{}, search::End::kNoEffect, "no fault had an effect"};
+}
+
+int64_t CountSuccesses(const std::vector<Event>& events, std::initializer_list<std::string_view> functions) {
+  return std::ranges::count_if(events, [&](const Event& event) {
+    return event.type == EventType::kOk && std::ranges::contains(functions, event.function);
+  });
 }
 
 std::optional<Anomaly> Ended(Session& session) {
@@ -79,39 +92,43 @@ RoundEnd RunTraffic(Session& session, Random random, Duration time) {
                                  {"notices", plan.notices},
                                  {"future_starts", plan.future_starts},
                                  {"negative_starts", plan.negative_starts}}));
-  Traffic traffic(session, plan, random.Next());
-  // Long enough for a member to fall behind the log that the others keep.
-  RoundEnd end = Under(session,
-                       {.seed = random.Next(),
-                        .schedule = {.choices = MostFaults(session.faults()), .most_gap = 3s, .most_duration = 6s}},
-                       time);
-  traffic.Stop();
-  session.Until([&] { return traffic.idle(); }, 5s);
-  session.Sleep(kCatchUp);
-  session.Note("traffic", api::Obj({{"writes", traffic.writes()}, {"streams", traffic.Streams().size()}}));
+  const StoreLoad load = Traffic(plan, time + kCatchUp, random.Next());
+  // A fault may last long enough for a member to fall behind the log that the others keep.
+  const NemesisOptions faults{
+      .seed = random.Next(),
+      .schedule = {.choices = MostFaults(session.faults()), .most_gap = 3s, .most_duration = 6s}};
+  std::vector<Event> events;
+  RoundEnd end = UnderFaults(session, load, faults, time, events);
+  const int64_t writes = CountSuccesses(events, {"put", "delete", "txn"});
+  session.Note("traffic", api::Obj({{"writes", writes}, {"streams", CountSuccesses(events, {"watch"})}}));
   if (auto ended = Ended(session)) return {{*ended}};
   if (end.otherwise == search::End::kNotRun) return end;
   // What watchers are to see has no answer when members differ.
   if (auto differ = MembersDiffer(session, plan.past_reads)) return {{*differ}};
-  if (traffic.writes() == 0) end = {{}, search::End::kNoEffect, "no write was acknowledged"};
-  end.anomalies = JudgeWatches(traffic.Streams(), traffic.known(), traffic.compactions());
+  if (writes == 0) end = {{}, search::End::kNoEffect, "no write was acknowledged"};
+  end.anomalies =
+      JudgeWatches(*history::Pair(events), load.clients, static_cast<int>(session.cluster().endpoints().size()));
   return end;
 }
 
 RoundEnd RunLeases(Session& session, Random random, Duration time) {
-  LeaseTraffic traffic(session, 12);
-  const RoundEnd end = Under(session,
-                             {.seed = random.Next(),
+  const NemesisOptions faults{.seed = random.Next(),
                               .schedule = {.choices = {{FaultKind::kPause}, {FaultKind::kPartition}},
                                            .least_gap = 500ms,
                                            .most_gap = 3s,
                                            .least_duration = 1s,
-                                           .most_duration = 8s}},
-                             time);
-  traffic.Stop();
-  session.Note("traffic", api::Obj({{"renewals", traffic.renewals()}}));
-  if (traffic.anomaly()) return {{*traffic.anomaly()}};
-  if (traffic.renewals() == 0) return {{}, search::End::kNoEffect, "no lease was renewed"};
+                                           .most_duration = 8s}};
+  std::vector<Event> events;
+  const RoundEnd end = UnderFaults(session, LeaseTraffic(random.Next()), faults, time, events);
+  const int64_t renewals = CountSuccesses(events, {"keep-alive"});
+  session.Note("traffic", api::Obj({{"renewals", renewals}}));
+  const Result<checkers::Verdict> verdict = (*checkers::FindChecker("lease"))->Check(events);
+  CHECK(verdict.ok()) << verdict.status().message();
+  if (verdict->valid == checkers::Valid::kFalse) {
+    const api::Value& early = verdict->details["early"];
+    return {{{"lease-ended-early", early["examples"][0].str(), "etcd-io/etcd#15247", early}}};
+  }
+  if (renewals == 0) return {{}, search::End::kNoEffect, "no lease was renewed"};
   // A store that is slow to recover has still kept its leases until then.
   return end.otherwise == search::End::kNotRun ? RoundEnd{{}, search::End::kUndecided, end.note} : end;
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "chaos/hunt/search/ledger.h"
+#include "chaos/hunt/store/session.h"
 #include "chaos/hunt/store/watch_judge.h"
 #include "reference/base/random.h"
 
