@@ -12,10 +12,10 @@
 #include "bindings/cli/hunt/saved_findings.h"
 #include "bindings/cli/hunt/search_command.h"
 #include "bindings/cli/hunt/stand_in_images.h"
-#include "chaos/agent/host/host_names.h"
+#include "chaos/hunt/operators/hunt.h"
 #include "chaos/hunt/operators/oracles/signature.h"
-#include "chaos/hunt/operators/process/socket_redirect.h"
 #include "chaos/hunt/operators/search/earlier_ledger.h"
+#include "fixtures/counted.h"
 #include "fixtures/injection/faults/fault_table.h"
 #include "fixtures/user/secrets/command_line.h"
 #include "reference/base/strings.h"
@@ -27,11 +27,6 @@ namespace {
 
 using search::End;
 using HuntFlags = HuntOperatorFlags;
-
-void Say(const std::string& line) {
-  std::puts(reports::Printable(line).c_str());
-  std::fflush(stdout);
-}
 
 std::string ReplayOf(const HuntFlags& wanted, const operators::Reproducer& finding) {
   search::Replay replay{"hunt operator", {}, wanted.arguments, {"--shard"}};
@@ -50,7 +45,7 @@ std::string ReplayOf(const HuntFlags& wanted, const operators::Reproducer& findi
   return search::ReplayCommand(replay);
 }
 
-void Announce(const operators::Reproducer& found, const std::string& same_as) {
+void AnnounceReproducer(const operators::Reproducer& found, const std::string& same_as) {
   if (!same_as.empty() && !IsVerbose()) return;
   std::vector<std::string> faults;
   for (const operators::TimedApiFault& fault : found.plan) faults.push_back(operators::Describe(fault));
@@ -58,47 +53,26 @@ void Announce(const operators::Reproducer& found, const std::string& same_as) {
                               : found.plan.empty()
                                   ? "without any fault or generated change, after " + found.problems[0].check
                                   : "with " + operators::ToText(found.plan) + " (" + Join(faults, "; ") + ")";
-  Say("found " + (found.scenario.empty() ? "" : "in " + found.scenario + " ") + trigger +
-      (same_as.empty() ? "" : ": the same as " + same_as));
+  PrintSearchLine("found " + (found.scenario.empty() ? "" : "in " + found.scenario + " ") + trigger +
+                  (same_as.empty() ? "" : ": the same as " + same_as));
   if (!same_as.empty() || !IsVerbose()) return;
   for (size_t step = 1; step <= found.steps.size(); ++step) {
-    if (!found.scenario.empty()) Say("  step " + std::to_string(step) + ": " + found.steps[step - 1]);
+    if (!found.scenario.empty()) PrintSearchLine("  step " + std::to_string(step) + ": " + found.steps[step - 1]);
   }
 }
 
-operators::HuntListener ListenerFor(const HuntFlags& wanted) {
-  return {Say, std::bind_front(ReplayOf, std::cref(wanted)), Announce};
-}
-
-Status HuntWithChanges(const HuntFlags& wanted, search::Campaign& campaign) {
-  const Status status = operators::HuntChanges(wanted.hunt, wanted.changes, campaign, ListenerFor(wanted));
-  if (!wanted.changes.has_embedded && !wanted.IsReplay())
-    campaign.claim().Limit("the fields of embedded Kubernetes types were left out");
+void PrintChangeSummary(const search::Campaign& campaign) {
   const search::Coverage coverage = campaign.coverage();
-  const int64_t applied = coverage.tried - campaign.CountOf(End::kRejected);
-  if (status.ok()) {
-    std::printf(
-        "%s in %s change%s; the operator reacted to %s, %s had no verdict, the API server rejected or ignored %s more, "
-        "and %s were not tried\n",
-        CountFindings(campaign).c_str(), std::to_string(applied).c_str(), applied == 1 ? "" : "s",
-        std::to_string(coverage.effective).c_str(), std::to_string(campaign.CountOf(End::kUndecided)).c_str(),
-        std::to_string(campaign.CountOf(End::kRejected)).c_str(),
-        std::to_string(coverage.planned - coverage.tried).c_str());
-  }
-  return status;
+  const int64_t rejected = campaign.CountOf(End::kRejected);
+  PrintSearchLine(CountFindings(campaign) + " in " + Counted(coverage.tried - rejected, "change") +
+                  "; the operator reacted to " + std::to_string(coverage.effective) + ", " +
+                  std::to_string(campaign.CountOf(End::kUndecided)) +
+                  " had no verdict, the API server rejected or ignored " + std::to_string(rejected) + " more, and " +
+                  std::to_string(coverage.planned - coverage.tried) + " were not tried");
 }
 
-Status HuntWithUpgrade(const HuntFlags& wanted, search::Campaign& campaign) {
-  return operators::HuntUpgrade(wanted.hunt, campaign, ListenerFor(wanted));
-}
-
-Status HuntWithFaults(const HuntFlags& wanted, search::Campaign& campaign) {
-  const Status status = operators::HuntOperator(wanted.hunt, wanted.faults, campaign, ListenerFor(wanted));
-  if (!wanted.only.empty() && !wanted.IsReplay()) campaign.claim().Limit("--only selected " + Join(wanted.only, ", "));
-  if (wanted.plan == "none") {
-    if (status.ok()) std::printf("%s without faults\n", CountFindings(campaign).c_str());
-    return status;
-  }
+void PrintFaultSummary(const HuntFlags& wanted, const search::Campaign& campaign) {
+  if (wanted.plan == "none") return PrintSearchLine(CountFindings(campaign) + " without faults");
   const search::Coverage coverage = campaign.coverage();
   std::string summary = CountFindings(campaign) + " in " + std::to_string(campaign.ledger().trials.size()) +
                         (campaign.ledger().trials.size() == 1 ? " run with faults" : " runs with faults");
@@ -108,8 +82,7 @@ Status HuntWithFaults(const HuntFlags& wanted, search::Campaign& campaign) {
     summary += wanted.only.empty() ? "; every fault" : "; every selected fault";
     summary += " was tried at every write";
   }
-  if (status.ok()) std::puts(summary.c_str());
-  return status;
+  PrintSearchLine(summary);
 }
 
 Status CheckLog(const std::string& path) {
@@ -117,19 +90,6 @@ Status CheckLog(const std::string& path) {
   std::filesystem::create_directories(std::filesystem::path(path).parent_path(), error);
   return path.empty() || std::ofstream(path, std::ios::app) ? Status::Ok()
                                                             : Status(Code::kInvalidArgument, "cannot write " + path);
-}
-
-// Returns null if no host is allowed.
-Result<std::unique_ptr<operators::HostRelay>> StartRelay(operators::HuntedOperator& hunted) {
-  if (hunted.allowed_hosts.empty()) return std::unique_ptr<operators::HostRelay>();
-  if (!operators::SocketRedirect::IsPossible())
-    return Status(Code::kUnavailable, "this machine does not let the hunt redirect the operator's sockets");
-  for (operators::AllowedHost& host : hunted.allowed_hosts) {
-    const Result<std::vector<std::string>> addresses = chaos::AddressesOfHost(host.name);
-    if (!addresses.ok()) return Status(Code::kNotFound, "cannot resolve " + host.name);
-    host.addresses = *addresses;
-  }
-  return operators::HostRelay::Start(hunted.program, hunted.allowed_hosts);
 }
 
 int ListFaults() {
@@ -224,7 +184,7 @@ int RunHuntOperatorWith(const HuntOperatorHooks& hooks, int argc, char** argv) {
   if (!images.ok())
     return Complain("hunt", images.status().message(),
                     images.status().code() == Code::kInvalidArgument ? kUsage : kEnvironment);
-  const Result<std::unique_ptr<operators::HostRelay>> relay = StartRelay(hunted);
+  const Result<std::unique_ptr<operators::HostRelay>> relay = operators::StartRelay(hunted);
   if (!relay.ok()) return Complain("hunt", "--allow-host: " + relay.status().message(), kEnvironment);
   SearchStart start{wanted.out};
   if (!wanted.IsReplay()) start = {wanted.out, wanted.time, SettingsOf(wanted), wanted.resume};
@@ -232,18 +192,17 @@ int RunHuntOperatorWith(const HuntOperatorHooks& hooks, int argc, char** argv) {
   Result<search::Campaign> campaign = BeginSearch(start);
   if (!campaign.ok()) return Complain("hunt", campaign.status().message(), kUsage);
   if (Status log = CheckLog(hunted.log); !log.ok()) Complain("hunt", "warning: --log: " + log.message(), kUsage);
-  std::ranges::transform(hunted.definitions, hunted.definitions.begin(), operators::WithoutDescriptions);
-  if (const auto& shipped = hunted.release.shipped) {
-    Say("installing " + shipped->source + ", with the command in place of the container " + shipped->container +
-        " of " + shipped->workload["metadata"]["name"].str());
-  }
   std::vector<std::string> words(argv, argv + argc);
   words.insert(words.begin(), "hunt");
   reports::RunRecord run = BeginRun(words);
   run.backends = {"process"};
   run.seed = wanted.hunt.seed;
-  const auto hunt = hunted.earlier ? HuntWithUpgrade : wanted.generate ? HuntWithChanges : HuntWithFaults;
-  const Status status = hunt(wanted, *campaign);
+  const Status status = operators::RunHunt(
+      wanted.hunt, wanted.faults, wanted.generate ? std::optional(wanted.changes) : std::nullopt, *campaign,
+      {PrintSearchLine, std::bind_front(ReplayOf, std::cref(wanted)), AnnounceReproducer});
+  if (!wanted.only.empty() && !wanted.IsReplay()) campaign->claim().Limit("--only selected " + Join(wanted.only, ", "));
+  if (status.ok() && !hunted.earlier)
+    wanted.generate ? PrintChangeSummary(*campaign) : PrintFaultSummary(wanted, *campaign);
   hooks.on_end(*campaign, status);
   if (!wanted.IsReplay()) SaveFindings(campaign->ledger(), campaign->directory());
   if (wanted.hunt.shards > 1) {
