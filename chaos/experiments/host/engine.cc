@@ -8,10 +8,10 @@
 #include "chaos/experiments/host/undo_guard.h"
 #include "chaos/experiments/runner/disruption.h"
 #include "chaos/experiments/runner/faults/experiment_journal.h"
-#include "chaos/shrink/reduce.h"
 #include "fixtures/user/environment/user_network.h"
 #include "fixtures/user/kubeconfig/user_kubeconfig.h"
 #include "fixtures/user/processes/own_process.h"
+#include "properties/shrink/minimize.h"
 #include "reference/base/strings.h"
 #include "reports/render.h"
 #include "reports/verdict.h"
@@ -175,8 +175,7 @@ class Engine {
     const cli::ChildResult child = cli::ComputeInOwnProcess([&] {
       const auto all = std::views::iota(size_t{0}, experiment_.faults.size()) | std::ranges::to<std::vector>();
       const auto fails = [&](const std::vector<size_t>& kept) { return Fails(FaultsOf(MaskOf(kept)), record.seed); };
-      int budget = kMostShrinkingRuns;
-      return MaskOf(Reduce<size_t>(all, fails, budget));
+      return MaskOf(shrink::Minimize(all, fails, kMostShrinkingRuns));
     });
     return child.text.ok() ? Result<std::vector<PlannedBreak>>(FaultsOf(*child.text)) : child.text.status();
   }
