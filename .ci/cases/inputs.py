@@ -36,7 +36,7 @@ class Engine(NamedTuple):
 
 ENGINES = (
     Engine(r"\b(hunt|replay)\b|--on\b",
-           ("chaos/hunt/kubernetes/", "chaos/hunt/operators/", "chaos/hunt/store/", "chaos/torture/"),
+           ("chaos/hunt/kubernetes/", "chaos/hunt/operators/", "chaos/hunt/store/"),
            ("bindings/cli/hunt/", "bindings/cli/spread/", "chaos/spread/")),
     Engine(r"\b(audit|completion|help|replay)\b", ("chaos/audit/charts/",),
            ("bindings/cli/audit/", "bindings/cli/help/")),

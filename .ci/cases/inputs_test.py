@@ -64,9 +64,9 @@ class Affects(unittest.TestCase):
         self.assertEqual(self.affecting(paths, "ninja kubeproof"), paths)
 
     def test_an_engine_that_other_code_includes_is_an_input_of_every_case(self) -> None:
-        by_front_end = ("bindings/cli/hunt/command.cc", "chaos/torture/soak.h")
-        by_engine = ("chaos/torture/soak.cc", "chaos/hunt/store/recipe.h")
-        by_other = ("chaos/run/run.cc", "chaos/torture/soak.h")
+        by_front_end = ("bindings/cli/hunt/command.cc", "chaos/hunt/operators/hunt.h")
+        by_engine = ("chaos/hunt/operators/hunt.cc", "chaos/hunt/store/recipe.h")
+        by_other = ("chaos/run/run.cc", "chaos/hunt/operators/hunt.h")
         self.assertEqual(self.affecting((HUNT,), CASE, by_front_end, by_engine), ())
         self.assertEqual(self.affecting((HUNT,), CASE, by_other), ())
         self.assertEqual(self.affecting((HUNT,), CASE, by_other, by_engine), (HUNT,))
