@@ -7,6 +7,7 @@
 //   --expected-failures, and the built-in list      conformance/known_deviations.h
 //   contradictions of the documentation             conformance/trials/contradictions.h
 //   --known                                         conformance/compare/known_differences.h
+//   --skip-known                                    chaos/hunt/kubernetes/finding.h
 #pragma once
 
 #include <span>

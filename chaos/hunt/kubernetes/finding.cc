@@ -10,6 +10,7 @@
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/check.h"
 #include "reference/base/strings.h"
+#include "reports/acceptance.h"
 #include "reports/replay_command.h"
 
 namespace kp::hunt {
@@ -60,6 +61,24 @@ std::string AsCommand(const Step& step) {
     case Verb::kSyncPods: return "# The kubelets now start the new pods, and end those that are being deleted.";
   }
   return "";
+}
+
+reports::Finding GroupAsFinding(const std::string& group, std::string_view fault) {
+  return {.rule = "symptom", .field = group, .check = std::string(fault)};
+}
+
+reports::AcceptanceEntries EntriesOfTrackRecord() {
+  reports::AcceptanceEntries entries;
+  for (const Reproducer& known : KnownFindings()) {
+    const std::string fault = known.only_under_fault ? known.trial.conditions.fault : "";
+    CHECK(!known.only_under_fault || !fault.empty()) << known.name << " has onlyUnderFault, but no fault";
+    const auto accept = [&](const std::string& group) {
+      entries.push_back({.fingerprint = reports::Fingerprint(GroupAsFinding(group, fault)), .reason = known.name});
+    };
+    accept(GroupOf(known.symptom));
+    for (const Symptom& other : known.companions) accept(other.signature);
+  }
+  return entries;
 }
 
 bool Matches(const Reproducer& known, const Symptom& symptom, std::string_view fault) {
@@ -218,10 +237,12 @@ const Reproducer* MatchKnown(const Reproducer& finding) {
   return nullptr;
 }
 
-bool IsKnownUnderFault(const Symptom& symptom, std::string_view fault) {
-  return std::ranges::any_of(KnownFindings(), [&](const Reproducer& known) {
-    return known.only_under_fault && Matches(known, symptom, fault);
-  });
+bool IsKnownSymptom(const Symptom& symptom, std::string_view fault) {
+  static const auto* const kEntries = new reports::AcceptanceEntries(EntriesOfTrackRecord());
+  const auto is_accepted = [&](std::string_view under) {
+    return reports::FindAcceptance(*kEntries, GroupAsFinding(GroupOf(symptom), under)).is_accepted();
+  };
+  return is_accepted("") || is_accepted(fault);
 }
 
 }  // namespace kp::hunt

@@ -40,7 +40,8 @@ std::string AsScript(const Trial& trial);
 const std::vector<Reproducer>& KnownFindings();
 // Returns the entry with a symptom of the same group, which needs a fault only if this one does, or null.
 const Reproducer* MatchKnown(const Reproducer& finding);
-// Whether an entry with `only_under_fault` has this symptom under this fault.
-bool IsKnownUnderFault(const Symptom& symptom, std::string_view fault);
+// Returns true if --skip-known accepts the symptom in a trial with this fault. The track record accepts the groups of
+// its symptoms under any fault, except for the entries with `only_under_fault`.
+bool IsKnownSymptom(const Symptom& symptom, std::string_view fault = "");
 
 }  // namespace kp::hunt

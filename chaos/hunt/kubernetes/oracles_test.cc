@@ -66,14 +66,23 @@ TEST(Oracles, EachKnownFindingHasARule) {
     EXPECT_TRUE(IsUnknownRule(typo)) << typo;
 }
 
+TEST(Oracles, AnyOtherKnownSymptomIsKnownUnderEveryFault) {
+  for (const Reproducer& known : KnownFindings()) {
+    if (known.only_under_fault) continue;
+    EXPECT_TRUE(IsKnownSymptom(known.symptom)) << known.name;
+    EXPECT_TRUE(IsKnownSymptom(known.symptom, "crash")) << known.name;
+    EXPECT_FALSE(IsKnownSymptom({known.symptom.signature + " and more", ""})) << known.name;
+  }
+}
+
 TEST(Oracles, ACommonSignatureIsKnownOnlyUnderItsFault) {
   Reproducer leak{.symptom = {"converges/garbage", ""}, .trial = {}};
   for (const std::string fault : {"", "crash", "missed-events"}) {
     leak.trial.conditions.fault = fault;
     EXPECT_EQ(MatchKnown(leak) != nullptr, fault == "missed-events") << fault;
-    EXPECT_EQ(IsKnownUnderFault(leak.symptom, fault), fault == "missed-events") << fault;
+    EXPECT_EQ(IsKnownSymptom(leak.symptom, fault), fault == "missed-events") << fault;
   }
-  EXPECT_FALSE(IsKnownUnderFault({"converges/Job pods", ""}, "missed-events"));
+  EXPECT_FALSE(IsKnownSymptom({"converges/nothing known", ""}, "missed-events"));
 }
 
 TEST(Oracles, TheTimeOfAConditionMovesWithItsStatus) {

@@ -69,11 +69,6 @@ class Searcher {
       : options_(options), observer_(observer), state_(state), campaign_(campaign) {
     generator_.Load(state);
     progress_.states = generator_.states();
-    for (const Reproducer& known : KnownFindings()) {
-      if (!options.skips_known || known.only_under_fault) continue;
-      ignored_.insert(GroupOf(known.symptom));
-      for (const Symptom& other : known.companions) ignored_.insert(other.signature);
-    }
   }
 
   Status Run() {
@@ -121,8 +116,9 @@ class Searcher {
     // text of: a signature, which is the same in all releases
     if (is_mixed && symptom.signature.starts_with("differs/") && symptom.signature.find(" causes") != std::string::npos)
       return false;
+    if (options_.skips_known && IsKnownSymptom(symptom)) return false;
     const std::string group = GroupOf(symptom);
-    return !state_.found.contains(group) && !ignored_.contains(group) && attempts_[group] < kMostAttempts;
+    return !state_.found.contains(group) && attempts_[group] < kMostAttempts;
   }
 
   RoundKind KindOfRound(uint64_t number) const {
@@ -263,7 +259,7 @@ class Searcher {
       // The other symptoms of a trial mostly have the same cause as the first.
       const Symptoms& symptoms = result.outcomes[i].symptoms;
       const auto first = std::ranges::find_if(symptoms, [&](const Symptom& each) {
-        return IsWanted(each) && !(options_.skips_known && IsKnownUnderFault(each, trials[i].conditions.fault));
+        return IsWanted(each) && !(options_.skips_known && IsKnownSymptom(each, trials[i].conditions.fault));
       });
       if (first != symptoms.end())
         suspects.push_back({Trimmed(trials[i], *first), *first, result.outcomes[i].seen.Timeline()});
@@ -342,7 +338,6 @@ class Searcher {
   Rounds rounds_{options_.arena, options_.peer};
   Generator generator_{options_.arena.seed + (static_cast<uint64_t>(first_round_) << 32U), scenarios_};
   std::optional<FieldTrials> fields_;
-  std::set<std::string> ignored_;  // groups of symptoms
   Duration next_summary_ = kProgressPeriod;
   std::map<std::string, int> attempts_;
   std::optional<DerivedTrials> derived_;

@@ -28,7 +28,8 @@ def check_streams(node: Node):
     said = node.k(*inside, "absent", code=127)
     assert '"absent": executable file not found' in said, said
     wait = 'until [ "$(stty size)" = "31 97" ]; do sleep 0.1; done; exit 5'
-    screen = subprocess.run(["script", "-qec", f"stty rows 31 cols 97; {node.kubectl[0]} exec -it server -- sh -c '{wait}'",
+    screen = subprocess.run(["script", "-qec",
+                             f"stty rows 31 cols 97; {node.kubectl[0]} exec -it server -- sh -c '{wait}'",
                              "/dev/null"], env=node.environment(), stdin=subprocess.DEVNULL, capture_output=True,
                             timeout=60, check=False)
     assert screen.returncode == 5, screen
@@ -148,6 +149,7 @@ def check_up(program: str, kubectl: str, containerd: Containerd):
         assert containerd.fetch("10.243.0.1:8088") == "server\n", "the host port does not lead to the pod"
     finally:
         left = cluster.end()
+
     def links() -> str:
         return subprocess.run([*Here.enter, "ip", "link"], capture_output=True, text=True, check=True).stdout
 
