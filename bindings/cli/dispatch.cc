@@ -17,7 +17,7 @@
 #include "bindings/cli/spread/spread_flags.h"
 #include "chaos/mutants.h"
 #include "fixtures/options/command_table.h"
-#include "fixtures/options/suggestion.h"
+#include "fixtures/suggestion.h"
 #include "fixtures/user/secrets/command_line.h"
 #include "fixtures/user/secrets/sources.h"
 #include "fixtures/user/secrets/terminal.h"

@@ -18,7 +18,7 @@
 #include "conformance/selection.h"
 #include "fixtures/backends/cluster/cluster.h"
 #include "fixtures/backends/stores/foreign_store.h"
-#include "fixtures/options/stock_release.h"
+#include "fixtures/user/releases/stock_release.h"
 #include "reference/base/kubernetes_version.h"
 #include "reports/reason.h"
 

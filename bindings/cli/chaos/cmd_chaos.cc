@@ -20,7 +20,7 @@
 #include "chaos/experiments/runner/plan/experiment_library.h"
 #include "chaos/experiments/runner/plan/fault_support.h"
 #include "fixtures/options/command_table.h"
-#include "fixtures/options/stock_release.h"
+#include "fixtures/user/releases/stock_release.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"

@@ -10,7 +10,7 @@
 #include "conformance/catalogue.h"
 #include "fixtures/injection/network/network_namespace.h"
 #include "fixtures/options/flags.h"
-#include "fixtures/options/stock_release.h"
+#include "fixtures/user/releases/stock_release.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/interruption.h"
 #include "reports/replay_command.h"

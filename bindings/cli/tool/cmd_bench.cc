@@ -12,7 +12,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/tool/benchmark_names.h"
-#include "fixtures/options/stock_release.h"
+#include "fixtures/user/releases/stock_release.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 

@@ -5,7 +5,7 @@
 
 #include "bindings/cli/upgrade/release_flag.h"
 #include "fixtures/options/flags.h"
-#include "fixtures/options/stock_release.h"
+#include "fixtures/user/releases/stock_release.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

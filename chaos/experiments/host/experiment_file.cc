@@ -4,7 +4,7 @@
 #include <filesystem>
 
 #include "chaos/experiments/runner/plan/experiment_library.h"
-#include "fixtures/options/suggestion.h"
+#include "fixtures/suggestion.h"
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/yaml.h"

@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "fixtures/backends/start_cluster.h"
-#include "fixtures/options/stock_release.h"
+#include "fixtures/user/releases/stock_release.h"
 
 namespace kp::cli {
 

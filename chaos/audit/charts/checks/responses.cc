@@ -7,7 +7,7 @@
 
 #include "chaos/audit/charts/checks/changes.h"
 #include "chaos/audit/charts/inputs/result_or.h"
-#include "fixtures/options/suggestion.h"
+#include "fixtures/suggestion.h"
 #include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"

@@ -5,7 +5,7 @@
 #include "chaos/audit/charts/checks/workloads.h"
 #include "chaos/audit/charts/inputs/needs.h"
 #include "chaos/audit/charts/inputs/providers.h"
-#include "fixtures/options/suggestion.h"
+#include "fixtures/suggestion.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"

@@ -8,7 +8,7 @@
 #include "chaos/audit/charts/explore/samples.h"
 #include "chaos/audit/charts/inputs/paths.h"
 #include "chaos/audit/charts/jobs.h"
-#include "fixtures/options/suggestion.h"
+#include "fixtures/suggestion.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"

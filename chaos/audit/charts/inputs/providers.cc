@@ -5,7 +5,7 @@
 #include <cctype>
 
 #include "chaos/audit/charts/inputs/needs.h"
-#include "fixtures/options/suggestion.h"
+#include "fixtures/suggestion.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::charts {

@@ -5,7 +5,7 @@
 #include "chaos/audit/charts/inputs/kustomization.h"
 #include "chaos/audit/charts/inputs/paths.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/options/suggestion.h"
+#include "fixtures/suggestion.h"
 
 namespace kp::chaos::charts {
 namespace {

@@ -3,7 +3,7 @@
 
 #include "chaos/audit/charts/inputs/paths.h"
 #include "chaos/audit/charts/repository/declared.h"
-#include "fixtures/options/suggestion.h"
+#include "fixtures/suggestion.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "fixtures/options/suggestion.h"
+#include "fixtures/suggestion.h"
 #include "reference/api/openapi/openapi.h"
 #include "reference/api/openapi/openapi_schema.h"
 #include "reference/base/strings.h"
