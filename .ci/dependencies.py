@@ -122,7 +122,7 @@ ARROWS: dict[str, list[str]] = {
     "chaos/experiments": [*FOR_EXPERIMENTS, *RUNNER],
     "chaos/experiments/runner/cluster": FOR_EXPERIMENTS,
     "chaos/experiments/runner/plan": FOR_EXPERIMENTS,
-    "chaos/experiments/runner/probes": [*FOR_EXPERIMENTS, *RUNNER[:2], "fixtures/options"],
+    "chaos/experiments/runner/probes": [*FOR_EXPERIMENTS, *RUNNER[:2]],
     "chaos/experiments/runner/faults": [*FOR_EXPERIMENTS, *RUNNER[:2]],
     "chaos/experiments/runner/forecast": [*FOR_EXPERIMENTS, *RUNNER[:2], "chaos/experiments/runner/faults"],
     "chaos/experiments/runner/traffic": [*FOR_EXPERIMENTS, *RUNNER[:2], "chaos/experiments/runner/faults"],
