@@ -1,8 +1,4 @@
 cmake_minimum_required(VERSION 4.4)
-# clang 22 builds the project much faster than g++, whose standard library it uses.
-if(NOT DEFINED ENV{CXX})
-  find_program(CMAKE_CXX_COMPILER NAMES clang++-22 g++)
-endif()
 # The only place that has the version. docs/compatibility.md says what it means.
 project(kubeproof VERSION 0.4.0 LANGUAGES CXX)
 
@@ -17,14 +13,12 @@ option(KP_PCH "Precompile the standard headers" OFF)
 option(KP_BATCHES "Compile the files of a library together, in a third of the time" OFF)
 option(KP_GRPC_PEER "Build tests that use gRPC++ as an independent client" OFF)
 option(KP_FUZZ "Build the *_fuzz.cc with libFuzzer, as the target `fuzzers` (needs clang)" OFF)
-option(KP_OPTIMISED "The flags optimise" OFF)
-set(KP_PROFILE "" CACHE STRING "`use` or `record` a profile for the optimizer (needs clang 22)")
+option(KP_SPEEDS "Optimize only the libraries in which runs spend their time" OFF)
 set(KP_DRAWN "" CACHE FILEPATH "More mutants, as chaos/mutants/generate.py draws them")
 set(KP_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize takes them")
 set(KP_FUZZ_STEPS 200000 CACHE STRING "Inputs of each fuzz target in the tests")
 
 include(.ci/cmake/compiler.cmake)
-include(.ci/cmake/profile.cmake)
 include(.ci/cmake/packages.cmake)
 include(.ci/cmake/mutants.cmake)
 include(.ci/cmake/libraries.cmake)

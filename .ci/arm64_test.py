@@ -16,7 +16,7 @@ STAND_INS = {
     "apt-get": '''echo "apt-get $*" >> "$LOG"
 for package; do case $package in *-dev) [[ " $* " != *" download "* ]] || : > "$package.deb" ;; esac; done''',
     "dpkg": '''echo "dpkg $1 ${2##*/}" >> "$LOG"''',
-    "aarch64-linux-gnu-g++": "",
+    "patchelf": "",
     "cmake": '''echo "cmake $*" >> "$LOG"; mkdir -p build/arm64''',
     "ninja": '''for name; do case $name in kubeproof-static) cp "$PROGRAM" build/arm64/ ;;
   kp_*) printf '#!/bin/bash\\nexit 0\\n' > "build/arm64/$name"; chmod +x "build/arm64/$name" ;; esac; done''',
@@ -41,6 +41,7 @@ class Arm64(unittest.TestCase):
             os.symlink(str(shutil.which(name)), f"{self.root}/bin/{name}")
         for name, script in STAND_INS.items():
             self.write(f"bin/{name}", "#!/bin/bash\n" + script + "\n")
+        self.write(".ci/arm64-compiler", "#!/bin/bash\n")
         self.write("kubeproof-static", PROGRAM)
 
     def write(self, name: str, text: str) -> None:

@@ -22,12 +22,14 @@ from typing import Optional
 Names = dict[str, Optional[str]]
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-MOST_LINES = 15000
+MOST_LINES = 18000
 
 # The directories that are libraries of their own, with their options; those below them belong to them.
 LIBRARY = re.compile(r"^ *kp_folder\(([\w/]+)([^)]*)", re.M)
+WITH = re.compile(r"\bWITH((?:\s+[a-z][\w/.]*)+)")
 # The sources of programs, which are part of no library.
 OF_PROGRAMS = re.compile(r"(.*/main|fixtures/testpod/.*|chaos/mutants/.*)\.cc")
+TESTPOD = ("fixtures/testpod/*.cc", "fixtures/injection/volumes/*.cc")
 
 DECLARED = re.compile(r"(?:struct|class|enum class|enum|union)\s+(\w+)|.*?(\w+)\s*(?:[=({;\[]|$)")
 PLAIN_ENUM = re.compile(r"^enum (?!class)[^{;]*\{([^}]*)\}", re.M)
@@ -42,7 +44,7 @@ INDENTED_CALL = re.compile(r"^ +[^\n(]*?(\w+)\(", re.M)
 ANY_INCLUDE = re.compile(r'^#include (["<][^">]*[">])', re.M)
 NOISE = re.compile(r'//.*|"(?:\\.|[^"\\\n])*"')
 RAW_STRING = re.compile(r'\bR"(\w*)\(.*?\)\1"', re.S)
-SIGNATURE = re.compile(r"<\w+\([^()]*\)>")
+SIGNATURE = re.compile(r"<[\w:<>]+\([^()]*\)>")
 WORDS = re.compile(r"(?<![.>:\w])[A-Za-z_]\w*")
 NAMESPACE = re.compile(r"^namespace ([\w:]+) \{", re.M)
 INCLUDED = re.compile(r'^#include "(.*)"', re.M)
@@ -63,7 +65,7 @@ def private_names(text: str) -> Names:
         elif line.startswith("#define"):
             names[line.split()[1].partition("(")[0]] = None
         elif alias := ALIAS.match(line):
-            names[alias[1]] = line
+            names[alias[1]] = line.replace(" ::", " ")
         elif inside and (name := declared_name(line)):
             names[name] = None
     for members in PLAIN_ENUM.findall(NOISE.sub("", text)):
@@ -126,8 +128,8 @@ class Batch:
     """One file, or several that are compiled together."""
     files: list[str] = field(default_factory=list)
     lines: int = 0
-    names: Names = field(default_factory=dict)  # private, and not renamed
-    words: set[str] = field(default_factory=set)  # used, and not renamed
+    names: Names = field(default_factory=dict)  # private, and not renamed; each behind its namespace
+    words: set[str] = field(default_factory=set)  # used, and not renamed; each behind every namespace it is sought in
     seen: set[str] = field(default_factory=set)  # declared by headers
     unseen: set[str] = field(default_factory=set)  # private names that would be found twice beside the wrong header
     renamed: dict[str, set[str]] = field(default_factory=dict)  # by file
@@ -146,9 +148,9 @@ class Batch:
         self.renamed |= other.renamed
 
     def source(self, folder: str) -> str:
-        """All headers come first, so that no macro changes them."""
+        """All headers come first, so that no macro changes them. The kernel's must follow those of the C library."""
         headers = dict.fromkeys(name for path in self.files for name in ANY_INCLUDE.findall(read(f"{folder}/{path}")))
-        lines = [f"#include {name}" for name in headers]
+        lines = [f"#include {name}" for name in sorted(headers, key=lambda name: name.startswith("<linux/"))]
         for path in self.files:
             suffix = re.sub(r"\W", "_", os.path.splitext(path)[0].split("/", 2)[-1])
             names = sorted(self.renamed[path])
@@ -158,8 +160,10 @@ class Batch:
 
 
 def clash(names: Names, words: set[str], others: Names) -> bool:
-    """Whether a private name means something else to a file that has `others` for its own and uses `words`."""
-    return any(name in words and (meaning is None or others.get(name) != meaning) for name, meaning in names.items())
+    """Whether a private name means something else to a file that has `others` for its own and uses `words`. A file that
+    uses a name which another one imports with `using`, and does not declare it, gets the same one from a header."""
+    return any(name in words and (meaning is None or others.get(name, meaning if "=" not in meaning else "") != meaning)
+               for name, meaning in names.items())
 
 
 def batch_of(folder: str, path: str, renames: bool) -> Batch:
@@ -167,15 +171,31 @@ def batch_of(folder: str, path: str, renames: bool) -> Batch:
     code = NOISE.sub("", RAW_STRING.sub("", text))
     names = private_names(text)
     seen, methods = seen_names(folder, text)
+    macros = re.findall(r"^#define (\w+)", text, re.M)
     # A macro would also change these where they mean something else.
     fixed = {*(IN_TEST_MACROS if path.endswith("_test.cc") else ()), *QUALIFIED.findall(code),
              *(word for pair in SUITE.findall(code) for word in pair),
-             *re.findall(r"^#define (\w+)", text, re.M), *(methods if HAS_MEMBERS.search(code) else ()),
+             *macros, *(methods if HAS_MEMBERS.search(code) else ()),
              *(name for name in names if within(text, [name]) & seen)}
-    renamed = {name for name in names.keys() - fixed if renames and re.fullmatch(r"k?[A-Z]\w*[a-z]\w*", name)}
+    renamed = {name for name in names.keys() - fixed
+               if renames and (re.fullmatch(r"k?[A-Z]\w*[a-z]\w*", name) or f"\nnamespace {name} = " in code)}
     kept = {name: meaning for name, meaning in names.items() if name not in renamed}
-    return Batch([path], text.count("\n"), kept, set(WORDS.findall(code)) - renamed, seen, within(text, kept) - seen,
-                 {path: renamed})
+    opened = NAMESPACE.findall(text) or [""]
+    scoped = {f"{space}::{name}": meaning for name, meaning in kept.items()
+              for space in ([""] if name in macros or is_global(name, text) else opened)}
+    words = {f"{space}::{word}" for word in set(WORDS.findall(code)) - renamed for space in enclosing(opened)}
+    return Batch([path], text.count("\n"), scoped, words, seen, within(text, kept) - seen, {path: renamed})
+
+
+def is_global(name: str, text: str) -> bool:
+    """Whether the name may be declared before the first named namespace of its file."""
+    return name in private_names(NAMESPACE.split(text, maxsplit=1)[0])
+
+
+def enclosing(namespaces: list[str]) -> set[str]:
+    """The namespaces in which code inside these looks for a name."""
+    return {"::".join(parts[:count]) for parts in (space.split("::") for space in namespaces)
+            for count in range(len(parts) + 1)}
 
 
 def stands_alone(text: str) -> bool:
@@ -204,6 +224,8 @@ class Libraries:
     def __init__(self, root: str) -> None:
         self.root = root
         self.options = dict(LIBRARY.findall("".join(map(read, sorted(glob.glob(f"{root}/*/CMakeLists.txt"))))))
+        self.owners = {path: library for library, options in self.options.items()
+                       for path in (library, *"".join(WITH.findall(options)).split())}
         self.files: dict[str, list[str]] = {library: [] for library in self.options}
         for top in sorted({library.split("/")[0] for library in self.options}):
             for folder, _, names in sorted(os.walk(os.path.join(root, top))):
@@ -217,9 +239,9 @@ class Libraries:
             return path.removesuffix(".pb.h") + ".proto"
         if os.path.isabs(path):
             return ""
-        while path and path not in self.options:
+        while path and path not in self.owners:
             path = os.path.dirname(path)
-        return path
+        return self.owners.get(path, "")
 
     def needed(self, library: str, paths: Iterable[str]) -> str:
         """The other libraries that these files include, also through the headers that only tests use."""
@@ -250,7 +272,7 @@ class Libraries:
         texts = {path: read(f"{self.root}/{path}") for path in sources + tests}
         catching = [path for path in sources
                     if "NO_EXCEPTIONS" in self.options[library] and CATCHES.search(texts[path])]
-        yield from self.sources(target, sources, sources if "SEPARATE" in self.options[library] else catching)
+        yield from self.sources(target, sources, catching)
         yield from self.sources(f"{target}_test", tests, [])
         yield f"set({target}_DEPENDS {self.needed(library, own)})"
         yield f"set({target}_CATCHING {' '.join(catching)})"
@@ -269,6 +291,8 @@ def is_for_tests(path: str) -> bool:
 def main(output: str) -> None:
     libraries = Libraries(ROOT)
     lines = [line for library in libraries.options for line in libraries.describe(library)]
+    testpod = [path for pattern in TESTPOD for path in sorted(glob.glob(pattern, root_dir=ROOT))]
+    lines += libraries.sources("testpod", [path for path in testpod if not path.endswith("_test.cc")], [])
     text = "\n".join(["# Made by .ci/batches.py.", *lines, ""])
     if read(output) != text:
         os.makedirs(os.path.dirname(output), exist_ok=True)

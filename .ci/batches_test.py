@@ -35,6 +35,15 @@ class Batches(unittest.TestCase):
         self.assertEqual(self.together(one=source(private=["int First() {"]), two=source(private=["int x = First();"])),
                          [["one"], ["two"]])
 
+    def test_a_private_name_matters_only_in_its_namespace_and_in_those_inside_it(self):
+        one = source(private=["int First() {"])
+        for space, groups in (("kp::b", [["one", "two"]]), ("kp::a::inner", [["one"], ["two"]])):
+            self.assertEqual(self.together(one=one, two=source(private=["int x = First();"], space=space)), groups)
+
+    def test_a_macro_matters_in_every_namespace(self):
+        one, two = source(private=["#define FIRST 1"]), source(private=["int x = FIRST;"], space="kp::b")
+        self.assertEqual(self.together(one=one, two=two), [["one"], ["two"]])
+
     def test_raw_strings_and_template_arguments_declare_nothing(self):
         text = source(private=['const char* kText = R"(', "apiVersion: v1", ')";', "std::function<void(int)> Make() {"])
         self.assertEqual(sorted(batches.private_names(text)), ["Make", "kText"])

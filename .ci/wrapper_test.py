@@ -254,7 +254,7 @@ class Wrapper(unittest.TestCase):
         result, calls = self.run_wrapper("up", KUBEPROOF_TOOLCHAIN="conda-forge", MISSING="g++ zlib.h", USER_ID="1000")
         self.assertEqual((result.returncode, len(calls)), (4, 3), result.stderr)
         self.assertRegex(calls[0],
-                         r"^micromamba create .*/build/conda-forge --override-channels --channel conda-forge clang")
+                         r"^micromamba create .*/build/conda-forge --override-channels --channel conda-forge gxx")
         self.assertRegex(calls[1], r"^conda-forge cmake --preset release --fresh --toolchain \S+/conda_forge.cmake$")
         self.assertRegex(calls[2], r"^conda-forge ninja ")
 

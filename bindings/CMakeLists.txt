@@ -14,14 +14,12 @@ kp_folder(bindings/bench SPEED LIGHT)
 kp_embed(bindings/bench kp::cli EmbeddedCelPeer bindings/bench/cel_go/*)
 kp_folder(bindings/cpp/library SPEED COLD)
 kp_folder(bindings/python/core SPEED LIGHT)
-if(NOT KP_PROFILE STREQUAL record)  # its counters need a library
-  add_library(kp_routing MODULE python/routing/imported_functions.cc python/routing/native_routing.cc)
-  set_target_properties(kp_routing PROPERTIES PREFIX "" SUFFIX "")
-  target_compile_options(kp_routing PRIVATE -O1 -fno-exceptions -fvisibility=hidden -fno-sanitize=all -U_FORTIFY_SOURCE
-                         -U_GLIBCXX_ASSERTIONS)
-  target_link_options(kp_routing PRIVATE -nostdlib -fno-sanitize=all -s)
-  kp_embed_program(bindings/python/core/routing_library.cc KP_ROUTING kp_routing)
-endif()
+add_library(kp_routing MODULE python/routing/imported_functions.cc python/routing/native_routing.cc)
+set_target_properties(kp_routing PROPERTIES PREFIX "" SUFFIX "")
+target_compile_options(kp_routing PRIVATE -O1 -fno-exceptions -fvisibility=hidden -fno-sanitize=all -U_FORTIFY_SOURCE
+                       -U_GLIBCXX_ASSERTIONS)
+target_link_options(kp_routing PRIVATE -nostdlib -fno-sanitize=all -s)
+kp_embed_program(bindings/python/core/routing_library.cc KP_ROUTING kp_routing)
 
 kp_main_program(kubeproof)
 if(NOT KP_SANITIZE)

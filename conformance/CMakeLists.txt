@@ -1,5 +1,5 @@
 # The catalogue, its tests, the engine that runs them, and the tests of whole clusters.
-kp_folder(conformance SPEED LIGHT LIBS GTest::gtest)
+kp_folder(conformance SPEED COLD LIBS GTest::gtest)
 kp_embed(conformance kp::conformance EmbeddedCatalogue AS_JSON conformance/catalogue/*.yaml)
 kp_embed(conformance kp::conformance EmbeddedDeviations conformance/expected/*.yaml)
 kp_embed(conformance kp::conformance EmbeddedShellScript fixtures/testpod/testpod.sh)

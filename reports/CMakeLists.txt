@@ -1,7 +1,6 @@
 # Reports, and the directories and the server that hold them.
-kp_folder(reports SPEED LIGHT)
+kp_folder(reports SPEED COLD)
 kp_embed(reports kp::reports EmbeddedPage reports/page/*)
-kp_folder(reports/runs SPEED COLD)
 
 kp_script_test(reports/browser browser_test.py PEERS)
 if(KP_MUTANTS)

@@ -3,11 +3,8 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 set(CMAKE_LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
 add_compile_options(-Wall -Wextra -Wno-missing-field-initializers)
-set(compiler "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}")
-# Warnings are errors only with g++ 16, and with clang 22 on its library. Other versions, and clang in other presets, warn about other
-# things, which must not stop a user's build.
-if(compiler MATCHES "^GNU 16\\." OR (compiler MATCHES "^Clang 22\\." AND KP_BATCHES AND KP_MUTANTS
-                                    AND CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES MATCHES "/16(\\.[0-9.]+)?(/|;|$)"))
+# Warnings are errors only with GCC 16. Other compilers warn about other things, which must not stop a user's build.
+if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^GNU 16\\.")
   add_compile_options(-Werror)
 endif()
 set(KP_X86_64 OFF)
@@ -43,7 +40,8 @@ else()
   add_compile_definitions(KP_NO_MUTANTS)
 endif()
 include_directories(${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR}/generated)
-# The flags of the speeds that kp_optimize explains.
+# The flags of the speeds that kp_optimize explains. GCC needs as long for -O0 as for -Og, because it then emits every
+# small function of the standard library.
 set(KP_LIGHT -O1)
 set(KP_COLD -Og)
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
@@ -51,21 +49,19 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   set(KP_LIGHT -O1 "SHELL:-mllvm -inline-threshold=25" "SHELL:-mllvm -inlinehint-threshold=50")
   set(KP_COLD -O0)
   add_compile_options(-Wno-deprecated-declarations)  # rapidcheck uses std::aligned_storage
-elseif(KP_OPTIMISED)
-  # g++ 12 takes these from its optimiser and is wrong about inlined std::string code (its bugs
-  # 105329, 105651, 105562); the dev preset and clang's sanitizers look for the same faults.
+else()
+  # The optimizer reports these wrongly for inlined std::string code. The sanitizers look for the same faults.
   add_compile_options(-Wno-stringop-overread -Wno-stringop-overflow -Wno-array-bounds -Wno-restrict
                       -Wno-maybe-uninitialized -Wno-free-nonheap-object -Wno-dangling-pointer)
-  # A quarter of the time to compile goes into these, which do next to nothing for code of small functions, and into
-  # collecting garbage that fits into memory.
-  add_compile_options(-fno-tree-vectorize -fno-tree-pre -fno-tree-tail-merge -fno-gcse -fno-code-hoisting -fno-crossjumping
-                      -fno-schedule-insns2 -fno-ipa-cp -fno-ipa-sra -fno-ipa-icf
-                      --param=ggc-min-expand=200 --param=ggc-min-heapsize=500000)
-endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
   add_compile_options(-Wno-dangling-reference)  # it suspects every reference that a temporary view of an object returns
+  add_compile_options(--param=ggc-min-expand=200 --param=ggc-min-heapsize=500000)  # collects garbage less often
   if(KP_X86_64)
-    list(APPEND KP_LIGHT -munroll-only-small-loops -mvzeroupper)  # as with -O2, or the precompiled header is refused
+    add_compile_options(-munroll-only-small-loops -mvzeroupper)  # as with -O2, so all speeds accept one precompiled header
+  endif()
+  if(KP_SPEEDS)
+    # These passes take a quarter of the time of -O2, and do next to nothing for code that consists of small functions.
+    add_compile_options(-fno-tree-vectorize -fno-tree-pre -fno-tree-tail-merge -fno-gcse -fno-code-hoisting
+                        -fno-crossjumping -fno-schedule-insns2 -fno-ipa-cp -fno-ipa-sra -fno-ipa-icf)
   endif()
 endif()
 if(KP_SANITIZE)
@@ -93,13 +89,7 @@ if(KP_CCACHE)
     # compiled right after CMake wrote it.
     list(APPEND launcher CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime)
     list(APPEND launcher CCACHE_PCH_EXTSUM=1)  # see kp_precompile
-    if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-      add_compile_options(-fpch-preprocess)
-    else()
-      add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
-      # CMake would also name the header itself, by a path that ccache does not make relative.
-      set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
-    endif()
+    add_compile_options(-fpch-preprocess)
   endif()
   list(APPEND launcher ${KP_CCACHE})
 endif()

@@ -8,57 +8,36 @@ if(KP_PCH)
                        <mutex> <optional> <ranges> <set> <span> <sstream> <string> <string_view> <thread> <unordered_map>
                        <utility> <variant> <vector>)
   file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/generated/pch.cc CONTENT "")
-  # The headers of an upgraded package keep their old dates, so ninja does not notice them. Clang then refuses the
-  # precompiled header, because it compares their sizes.
-  function(kp_remove_stale_header folder sum)
-    file(READ ${folder}/headers.d rule)
-    string(REGEX MATCHALL " /usr/[^ \n]+" headers "${rule}")
-    foreach(header ${headers})
-      string(STRIP ${header} header)
-      file(SIZE ${header} size)
-      string(APPEND sum " ${size}")
-    endforeach()
-    set(earlier "")
-    if(EXISTS ${folder}/headers.sizes)
-      file(READ ${folder}/headers.sizes earlier)
-    endif()
-    if(NOT earlier STREQUAL sum)
-      file(REMOVE ${folder}/cmake_pch.hxx.pch ${folder}/cmake_pch.hxx.gch)
-      file(WRITE ${folder}/headers.sizes ${sum})
-    endif()
-  endfunction()
   # No two runs of g++ make the same bytes of a precompiled header. So ccache knows it by a file beside it, which tells
   # what it was made of: what one clone compiled, another one finds.
   function(kp_precompile target)
     target_precompile_headers(${target} PRIVATE ${ARGN})
-    # Not cached, because clang's file contains the path of the clone.
+    # It is not cached, because it has over 100 MB.
     set_target_properties(${target} PROPERTIES CXX_COMPILER_LAUNCHER "")
     list(TRANSFORM ARGN REPLACE "(.+)" "#include \\1\n" OUTPUT_VARIABLE text)
     set(folder ${CMAKE_BINARY_DIR}/CMakeFiles/${target}.dir)
     file(WRITE ${folder}/headers.cc ${text})
     list(TRANSFORM CMAKE_CXX_STANDARD_INCLUDE_DIRECTORIES PREPEND -isystem OUTPUT_VARIABLE includes)  # of a toolchain file
-    execute_process(COMMAND ${CMAKE_CXX_COMPILER} -std=c++23 ${includes} -E -P -MD -MT headers -MF ${folder}/headers.d
-                            ${folder}/headers.cc
+    execute_process(COMMAND ${CMAKE_CXX_COMPILER} -std=c++23 ${includes} -E -P ${folder}/headers.cc
                     OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
     string(SHA256 sum "${text}")
-    kp_remove_stale_header(${folder} ${sum})
-    file(WRITE ${folder}/cmake_pch.hxx.gch.sum ${sum})
-    file(WRITE ${folder}/cmake_pch.hxx.pch.sum ${sum})  # the name that clang uses
+    # The headers of an upgraded package keep their old dates, so ninja would not notice them.
+    set(earlier "")
+    if(EXISTS ${folder}/cmake_pch.hxx.gch.sum)
+      file(READ ${folder}/cmake_pch.hxx.gch.sum earlier)
+    endif()
+    if(NOT earlier STREQUAL sum)
+      file(REMOVE ${folder}/cmake_pch.hxx.gch)
+      file(WRITE ${folder}/cmake_pch.hxx.gch.sum ${sum})
+    endif()
   endfunction()
 
-  # The compiler accepts a precompiled header only if it agrees about exceptions, and about the level of optimization.
-  foreach(pch kp_pch kp_pch_plain kp_pch_light kp_pch_plain_light kp_pch_cold kp_pch_plain_cold)
+  # The compiler accepts a precompiled header only if it agrees about exceptions.
+  foreach(pch kp_pch kp_pch_plain)
     add_library(${pch} OBJECT ${CMAKE_BINARY_DIR}/generated/pch.cc)
-    if(pch MATCHES plain)
-      target_compile_options(${pch} PRIVATE -fno-exceptions)
-    endif()
-    if(pch MATCHES cold AND KP_OPTIMISED)
-      target_compile_options(${pch} PRIVATE ${KP_COLD})
-    elseif(pch MATCHES light AND KP_OPTIMISED)
-      target_compile_options(${pch} PRIVATE ${KP_LIGHT})
-    endif()
     kp_precompile(${pch} ${standard_headers})
   endforeach()
+  target_compile_options(kp_pch_plain PRIVATE -fno-exceptions)
   add_library(kp_test_pch OBJECT ${CMAKE_BINARY_DIR}/generated/pch.cc)
   target_compile_options(kp_test_pch PRIVATE ${KP_COLD})
   target_link_libraries(kp_test_pch PRIVATE GTest::gtest)
@@ -118,15 +97,13 @@ endfunction()
 
 # The speed of a library's code, which is traded against the time to compile it:
 #   (none)    -O2, for code in which runs spend their time
-#   LIGHT     -O1 with little inlining, for code whose time is spread over many functions
-#   COLD      no optimization (-Og with g++), for code that mostly waits
+#   LIGHT     -O1, for code whose time is spread over many functions
+#   COLD      -Og, for code that takes a few percent of a run at most
+# Without KP_SPEEDS, as in the binary of a release, all libraries get the flags of the preset.
 function(kp_optimize target)
-  if(NOT "${ARGN}" STREQUAL COLD)
-    target_compile_options(${target} PRIVATE ${KP_PROFILE_FLAGS})
-  endif()
   if(NOT ARGN)
     set_property(GLOBAL APPEND PROPERTY KP_HOT ${target})
-  elseif(KP_OPTIMISED)
+  elseif(KP_SPEEDS)
     target_compile_options(${target} PRIVATE ${KP_${ARGN}})
     set_property(GLOBAL APPEND PROPERTY KP_${ARGN} ${target})
   endif()
@@ -157,13 +134,14 @@ endfunction()
 # kp_folder(reference/store LIBS ${KP_SSL}) makes the library kp_reference_store of the *.cc in that directory and
 # below it, except for those of other libraries. The *_test.cc make the program kp_reference_store_test, and each
 # NAME_fuzz.cc is a fuzz target, which only the fuzz preset builds.
+#   WITH            more directories that belong to it; each unit costs seconds, so small directories share a library
 #   SPEED           see kp_optimize
 #   NO_EXCEPTIONS   its code neither throws nor calls code of tests, and compiles faster without support for that
 #   WHOLE           its code registers itself: programs that name it get every object, referred to or not
-#   SEPARATE        its files are compiled one by one
+#   PARTS           a static program takes only the functions that it calls
 #   TEST_DEPENDS    directories that its tests need without including them
 function(kp_folder folder)
-  cmake_parse_arguments(ARG "NO_EXCEPTIONS;WHOLE;SEPARATE" "SPEED" "LIBS;TEST_DEPENDS" ${ARGN})
+  cmake_parse_arguments(ARG "NO_EXCEPTIONS;WHOLE;PARTS" "SPEED" "LIBS;TEST_DEPENDS;WITH" ${ARGN})
   kp_libraries(library ${folder})
   kp_speed(ARG_SPEED ${folder} ${ARG_SPEED})
   kp_libraries(dependencies ${${library}_DEPENDS})
@@ -179,14 +157,14 @@ function(kp_folder folder)
       kp_weave(catching ${${library}_CATCHING})
       set_source_files_properties(${catching} PROPERTIES COMPILE_OPTIONS -fexceptions SKIP_PRECOMPILE_HEADERS ON)
     endif()
-    if(ARG_SPEED)
-      string(TOLOWER ${pch}_${ARG_SPEED} pch)
-    endif()
     if(KP_PCH)
       target_precompile_headers(${library} REUSE_FROM ${pch})
     endif()
     if(KP_MUTANTS)
       add_dependencies(${library} kp_woven)
+    endif()
+    if(ARG_PARTS)
+      target_compile_options(${library} PRIVATE -ffunction-sections -fdata-sections)
     endif()
     if(ARG_WHOLE)
       set_property(GLOBAL APPEND PROPERTY KP_WHOLE ${library})

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Iterable
 
 from files import ROOT, Failure
-from linked_packages import Package, linked_packages
+from linked_packages import UNPACKED, Package, linked_packages
 
 TITLE = "The licenses of kubeproof and of the libraries that it contains\n"
 START = b"\0" + TITLE.encode()  # kubeproof.wheel looks for the same bytes
@@ -51,7 +51,7 @@ def copyright_of(package: Package) -> str:
         return license_of_compiler(package)
     path = Path("usr/share/doc", package.name, "copyright")
     # An unpacked package may only link to the file of a package that was not unpacked. This machine's is then used.
-    roots = [ROOT / "build/arm64-libraries"] if package.architecture == "arm64" else []
+    roots = UNPACKED if package.architecture == "arm64" or package.name.endswith("-cross") else ()
     for root in (*roots, Path("/")):
         if (root / path).is_file():
             return (root / path).read_text("utf-8", errors="replace")

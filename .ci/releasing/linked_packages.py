@@ -11,6 +11,7 @@ FIELDS = r"${Package}\t${Version}\t${Architecture}\t${source:Package}\t${Homepag
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
 # A cross-compiler takes these headers from packages of its own.
 SYSTEM_HEADERS = ("libc6-dev", "linux-libc-dev")
+UNPACKED = (ROOT / "build/arm64-libraries", ROOT / "build/arm64-compiler")
 
 
 class Package(NamedTuple):
@@ -85,13 +86,14 @@ def unpacked_owners(libraries: Path) -> dict[Path, Package]:
 
 def linked_packages(build: Path) -> dict[Package, list[str]]:
     """Each package with the names of its files that were linked, or of its headers if it has no library."""
-    build, libraries = build.resolve(), (ROOT / "build/arm64-libraries").resolve()
+    build = build.resolve()
     inputs = link_inputs(build)
     foreign = {path for path in inputs if not path.is_relative_to(build)}
     headers = included_headers(build, inputs)
     owners = installed_owners(foreign | headers) | conda_owners(foreign)
-    if any(path.is_relative_to(libraries) for path in foreign):
-        owners.update(unpacked_owners(libraries))
+    for directory in map(Path.resolve, UNPACKED):
+        if any(path.is_relative_to(directory) for path in foreign):
+            owners.update(unpacked_owners(directory))
     if unknown := sorted(map(str, (foreign | headers) - owners.keys())):
         raise Failure("a bill of materials needs packages of Debian or conda-forge, and none has " + ", ".join(unknown))
     covered = {*SYSTEM_HEADERS, *(owners[path].name for path in foreign)}

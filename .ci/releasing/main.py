@@ -27,7 +27,7 @@ from krew import write_plugin
 from licenses import appended_licenses
 
 STEPS = ("build", "package", "check")
-PRESETS = {"amd64": "release", "arm64": "arm64"}
+PRESETS = {"amd64": "optimized", "arm64": "arm64"}
 UNKNOWN_REPOSITORY = "https://example.com/kubeproof"
 
 
@@ -41,7 +41,7 @@ def build(release: Release, part: str) -> None:
     for architecture in release.architectures:
         preset = PRESETS[architecture]
         if architecture == "arm64":
-            run_visibly(".ci/arm64", part)
+            run_visibly("env", "KUBEPROOF_OPTIMIZED=ON", ".ci/arm64", part)
         run_visibly(".ci/dist", preset, "--licenses")
         for file in (release.binary(architecture), release.deb(architecture), release.wheel(architecture)):
             shutil.copy(ROOT / "build/dist" / file.name, file)

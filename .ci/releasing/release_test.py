@@ -47,7 +47,7 @@ dpkg-deb -x build/arm64-libraries/debs/*.deb build/arm64-libraries
     ".ci/dist": """#!/bin/bash
 set -e
 root=$PWD architecture=amd64 machine=x86_64 libraries=$OTHER_LIBRARIES
-[ "$1" = release ] || architecture=arm64 machine=aarch64 libraries=$root/build/arm64-libraries/usr/lib
+[ "$1" = optimized ] || architecture=arm64 machine=aarch64 libraries=$root/build/arm64-libraries/usr/lib
 mkdir -p "build/$1" build/dist
 cd "build/$1"
 ar rc libkp_used.a

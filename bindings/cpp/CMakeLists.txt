@@ -1,5 +1,5 @@
 # The library for tests in C++, and its CMake package. It is linked from the same objects as the program.
-if(NOT KP_LINKS_SHARED OR KP_PROFILE STREQUAL record)
+if(NOT KP_LINKS_SHARED)
   message(STATUS "No package for tests in C++: it needs a native build without instrumentation, and a static libcrypto")
   return()
 endif()

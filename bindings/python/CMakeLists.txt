@@ -21,9 +21,7 @@ set(KP_PYTHON_DIR lib/python3/dist-packages CACHE STRING "Where the Python packa
 install(DIRECTORY ${package}/kubeproof ${package}/_kubeproof ${site}/${info} DESTINATION ${KP_PYTHON_DIR}
         PATTERN __pycache__ EXCLUDE)
 
-if(NOT KP_PROFILE STREQUAL record)  # mold cannot link its counters
-  add_subdirectory(extension)
-endif()
+add_subdirectory(extension)
 if(SKBUILD)
   include(wheel.cmake)
 endif()

@@ -55,9 +55,6 @@ def build_wheel(wheel_directory: str, config_settings: Optional[dict[str, Any]] 
     if _builds_from_scratch():
         if subprocess.run([ROOT / ".ci/install", "need", "want"], check=False).returncode != 0:
             sys.exit("the packages that the build needs could not be installed")
-        # Otherwise scikit-build-core chooses the compiler that built Python, which takes twice as long.
-        if compiler := shutil.which("clang++-22"):
-            os.environ.setdefault("CXX", compiler)
         return str(importlib.import_module("scikit_build_core.build").build_wheel(wheel_directory, config_settings))
     program = os.environ.get("KUBEPROOF_PROGRAM") or str(ROOT / "kubeproof")
     # The program's Python may be another one; the wheel is for any.

@@ -17,7 +17,6 @@ import os
 import pathlib
 import random
 import re
-import shutil
 import ssl
 import subprocess
 import sys
@@ -155,8 +154,6 @@ def report(result: Result, tally: collections.Counter[str]) -> None:
 
 
 def build_sanitized() -> str:
-    if not shutil.which("clang++-22") or not list(pathlib.Path("/usr/lib/llvm-22").glob("**/libclang_rt.asan-*.a")):
-        not_run("needs clang-22 and libclang-rt-22-dev")
     subprocess.run(["cmake", "--preset", "asan-quick"], cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
     subprocess.run(["ninja", "--quiet", "-j2", "-C", "build/asan-quick", "kubeproof"], cwd=ROOT, check=True)
     return str(ROOT / "build/asan-quick/kubeproof")
