@@ -31,14 +31,14 @@ RUNNER = [f"chaos/experiments/runner/{part}" for part in ("cluster", "plan", "pr
 # The folders outside chaos/experiments that experiments use. They read files by a schema and conditions in CEL, and
 # inject faults into simulated containers.
 FOR_EXPERIMENTS = ["chaos", "chaos/agent", "chaos/agent/host", "chaos/api", "fixtures", "fixtures/install",
-                   "fixtures/user", "properties", "reports", BASE, "reference/api", "reference/api/policy",
+                   "fixtures/host", "properties", "reports", BASE, "reference/api", "reference/api/policy",
                    "reference/cel", "reference/client", "reference/custom", "reference/kubelet", "reference/runtime",
                    "reference/transport"]
 # The engines of commands put together what is in their layer and below it, but do not know the command line.
 ENGINES = ["chaos/audit/charts", "chaos/audit/workloads", "chaos/experiments/host", "chaos/experiments/install",
            "chaos/hunt/kubernetes", "chaos/spread", "conformance/engine", "conformance/compare",
-           "chaos/history"]
-TOOLS = ["fixtures", "fixtures/options", "fixtures/user", "conformance", "chaos", "chaos/agent", "chaos/agent/host",
+           "conformance/mutation", "chaos/history"]
+TOOLS = ["fixtures", "fixtures/host", "conformance", "chaos", "chaos/agent", "chaos/agent/host",
          "chaos/api", "chaos/experiments", "chaos/hunt/operators", "chaos/hunt/search", "properties", "reports",
          "reports/runs", "fixtures/install", *RUNNER, *ENGINES, *REFERENCE]
 
@@ -97,21 +97,20 @@ ARROWS: dict[str, list[str]] = {
     "reference/addons/dns": COMPONENT,
     "reference/addons/federation": COMPONENT,
     "reference/addons/ingress": COMPONENT,
-    "fixtures": REFERENCE,
-    "fixtures/user": ["fixtures", *REFERENCE],
-    "fixtures/install": ["fixtures", "fixtures/user", *REFERENCE],
-    "fixtures/options": ["fixtures", "fixtures/user", *REFERENCE],
+    "fixtures": ["fixtures/host", *REFERENCE],
+    "fixtures/host": ["fixtures", *REFERENCE],
+    "fixtures/install": ["fixtures", "fixtures/host", *REFERENCE],
     "conformance": ["fixtures", "properties", "reports", BASE, "reference/api", "reference/cel", "reference/runtime",
-                    "reference/client", "fixtures/user"],
+                    "reference/client", "fixtures/host"],
     # It stands between a client and the API.
     "chaos/api": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/transport", "reference/client"],
-    "chaos/hunt/operators": ["chaos/api", "fixtures", "fixtures/user", "properties", "reports", BASE, "reference/api",
+    "chaos/hunt/operators": ["chaos/api", "fixtures", "fixtures/host", "properties", "reports", BASE, "reference/api",
                              "reference/runtime", "reference/runtime/posix", "reference/transport", "reference/wire",
                              "reference/client", "reference/containers", "reference/containers/kernel",
                              "reference/addons/dns", "reference/cel", "chaos/hunt/search", "fixtures/install",
                              "chaos/agent/host"],
     # It knows no generator and no oracle.
-    "chaos/hunt/search": ["fixtures", "fixtures/user", "reports", "reports/runs", BASE, "reference/api",
+    "chaos/hunt/search": ["fixtures", "fixtures/host", "reports", "reports/runs", BASE, "reference/api",
                           "reference/containers/kernel"],
     # It breaks a machine, for the cluster that it is a node of.
     "chaos/agent": ["chaos/agent/host", BASE, "reference/api", "reference/client", "reference/addons/dns",
@@ -130,8 +129,8 @@ ARROWS: dict[str, list[str]] = {
               "reference/client"],
     "properties": ["fixtures", *REFERENCE],
     # Of properties the histories and what a verdict is: a report reads records.
-    "reports": [BASE, "reference/api", "fixtures/user", "properties"],
-    "reports/runs": ["fixtures/user", "reports", "properties", *REFERENCE],
+    "reports": [BASE, "reference/api", "fixtures/host", "properties"],
+    "reports/runs": ["fixtures/host", "reports", "properties", *REFERENCE],
     **{engine: [tool for tool in TOOLS if layer_of(tool) <= layer_of(engine)] for engine in ENGINES},
     "bindings": TOOLS,
 }

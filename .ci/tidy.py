@@ -43,9 +43,9 @@ class Finding(NamedTuple):
 # Rule -> (pattern in code, what to do instead, folders where it is at home). Comments and strings
 # are not looked at. Determinism rests on these: what a simulated process must not do, nobody may.
 POSIX = ["reference/runtime/posix"]
-ROOTS = [*POSIX, "reference/runtime/subprocess", "bindings", "fixtures/host", "fixtures/options", "fixtures/user",
-         "fixtures/install", "chaos/experiments/host", "conformance/engine", "conformance/compare",
-         "reports/runs", "chaos/history"]
+ROOTS = [*POSIX, "reference/runtime/subprocess", "bindings", "fixtures/host", "fixtures/images", "fixtures/install",
+         "fixtures/backends/kubeconfig", "fixtures/backends/releases", "chaos/experiments/host", "chaos/history",
+         "conformance/engine", "conformance/compare", "conformance/mutation", "reports/runs"]
 # Containers are processes, mounts and kernel interfaces. Time and chance come from Env there, too, but for the
 # supervisor, which has none.
 KERNEL = ["chaos/agent/host", "reference/containers", "reference/proxy/kernel", "reference/addons/balancer/kernel",
@@ -138,7 +138,7 @@ def check_waits(path: str, code: str) -> Iterator[Finding]:
 
 
 def check_starts(path: str, code: str) -> Iterator[Finding]:
-    if is_test(path) or within(path, ["fixtures", "bindings/bench"]):
+    if is_test(path) or within(path, ["fixtures", "bindings/tools/bench"]):
         return
     starts = r"\b(Process|Store)Cluster::Start\(|\b(RemoteCluster|ForeignStore)::Connect\(|\bSimCluster(>| \w+)\("
     for match in re.finditer(starts, code.replace("StartCluster<fixtures::SimCluster>", "")):

@@ -93,7 +93,7 @@ class Rules(unittest.TestCase):
         ("reference/api/a.cc", "// tidy: data table\n" + "\n" * 2000),
         ("properties/a.h", "#include <rapidcheck.h>\n"),
         ("bindings/cli/cmd_new.cc", "int F() { return a == Outcome::kPass ? kNothingToJudge : kUsage; }\n"),
-        ("bindings/cli/tool/cmd_version.cc", "int F() { return kPass; }\n"),
+        ("bindings/cli/invocation/version.cc", "int F() { return kPass; }\n"),
         ("reference/wire/a.h",
          "// tidy: allow-file third-party-header, because it is private\n#include <openssl/evp.h>\n"),
         ("reference/wire/test_a.h", "#include <gtest/gtest.h>\n"),

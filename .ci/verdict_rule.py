@@ -13,10 +13,10 @@ NAMES_AN_EXIT_CODE = re.compile(r"(?<![\w:])(?:cli::|ExitCode::)?k(?:Pass|Failur
 # line is held to the rule, and uses kNothingToJudge where it only lists or prints something.
 WITHOUT_VERDICT = tuple("bindings/cli/" + name for name in (
     "chaos/agent_install.cc", "chaos/cmd_agent.cc", "chaos/image_delivery.cc", "chaos/open_runs.cc",
-    "chaos/write_objects.cc", "commands.h", "component.cc", "conform/cmd_behaviours.cc", "dispatch.cc", "doctor/",
+    "chaos/write_objects.cc", "conform/cmd_behaviours.cc", "dispatch.cc", "doctor/",
     "envtest/", "help/", "image/", "internal/", "python/", "report/cmd_serve.cc", "spread/cmd_shard.cc", "stock/",
-    "tool/cmd_bench.cc", "tool/cmd_cel.cc", "tool/cmd_explain.cc", "tool/cmd_version.cc", "tool/explain_network.cc",
-    "up/"))
+    "invocation/component.cc", "invocation/exit_code.h", "invocation/rootless.cc", "invocation/version.cc",
+    "tool/cmd_cel.cc", "tool/cmd_explain.cc", "tool/explain_network.cc", "up/")) + ("bindings/tools/cmd_bench.cc",)
 
 
 def complaints(path: str, code: str) -> Iterator[tuple[int, str]]:

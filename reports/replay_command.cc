@@ -5,7 +5,7 @@
 #include <cstdio>
 #include <utility>
 
-#include "fixtures/user/secrets/command_line.h"
+#include "fixtures/host/secrets/command_line.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 

@@ -40,7 +40,7 @@ ENGINES = (
            ("bindings/cli/hunt/", "bindings/cli/spread/", "chaos/spread/")),
     Engine(r"\b(audit|completion|help|replay)\b", ("chaos/audit/charts/",),
            ("bindings/cli/audit/", "bindings/cli/help/")),
-    Engine(r"\b(bench|explore)\b", ("bindings/bench/",), ("bindings/cli/tool/",)),
+    Engine(r"\b(bench|explore)\b", ("bindings/tools/bench/",), ("bindings/cli/tool/",)),
     Engine(r"\b(bench|completion|conform|help|hunt|mutants|pages|pytest|replay|upgrade)\b",
            ("conformance/behaviours/", "conformance/cases/", "conformance/histories/", "conformance/properties/")),
 )

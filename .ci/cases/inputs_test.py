@@ -58,7 +58,7 @@ class Affects(unittest.TestCase):
         self.assertEqual(self.affecting(paths, "BUILD/kubeproof hunt store"), ())
 
     def test_an_engine_is_an_input_of_the_cases_that_name_its_commands_or_compile(self) -> None:
-        paths = (HUNT, "chaos/audit/charts/audit.cc", "bindings/bench/bench.cc")
+        paths = (HUNT, "chaos/audit/charts/audit.cc", "bindings/tools/bench/bench.cc")
         self.assertEqual(self.affecting(paths, CASE), paths[2:])
         self.assertEqual(self.affecting(paths, "BUILD/kubeproof hunt store"), paths[:1])
         self.assertEqual(self.affecting(paths, "ninja kubeproof"), paths)

@@ -1,5 +1,5 @@
 // The command table agrees with the code of the commands.
-#include "fixtures/options/command_table.h"
+#include "bindings/cli/invocation/command_table.h"
 
 #include <gtest/gtest.h>
 
@@ -7,11 +7,11 @@
 #include <map>
 #include <set>
 
-#include "bindings/cli/commands.h"
 #include "bindings/cli/help/completion.h"
 #include "bindings/cli/help/help_page.h"
-#include "fixtures/options/flags.h"
-#include "fixtures/user/secrets/command_line.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/flags.h"
+#include "fixtures/host/secrets/command_line.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {
@@ -64,7 +64,7 @@ TEST(CommandTable, HasExactlyTheFlagsThatCommandsBind) {
 #ifdef KP_NO_MUTANTS
     if (command.name == "tool mutants") continue;
 #endif
-    SCOPED_TRACE("kubeproof " + command.name + " in fixtures/options/commands");
+    SCOPED_TRACE("kubeproof " + command.name + " in bindings/cli/invocation/commands");
     const BoundFlags bound = FlagsBoundBy(command);
     for (const auto& [name, flag] : bound.flags) {
       EXPECT_TRUE(!flag.has_effect || command.FindFlag(name) != nullptr) << "--" << name << " has no row";

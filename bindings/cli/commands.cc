@@ -1,8 +1,7 @@
-#include "bindings/cli/commands.h"
-
 #include <algorithm>
 #include <span>
 
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

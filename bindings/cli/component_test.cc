@@ -1,4 +1,4 @@
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
 
 #include <gtest/gtest.h>
 #include <sys/resource.h>

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "bindings/cli/commands.h"
-#include "fixtures/options/command_table.h"
+#include "bindings/cli/invocation/command_table.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 

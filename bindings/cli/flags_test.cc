@@ -1,4 +1,4 @@
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 
 #include <gtest/gtest.h>
 

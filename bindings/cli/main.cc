@@ -2,9 +2,9 @@
 
 #include <csignal>
 
-#include "bindings/cli/commands.h"
 #include "bindings/cli/dispatch.h"
-#include "bindings/cli/standard_output.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/standard_output.h"
 #include "chaos/mutants/environment.h"
 #include "reference/runtime/posix/heap.h"
 #include "reference/runtime/posix/name_services.h"

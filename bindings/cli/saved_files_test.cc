@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "bindings/cli/dispatch.h"
-#include "fixtures/user/files/test_file.h"
+#include "fixtures/host/files/test_file.h"
 #include "reports/render.h"
 
 namespace kp::cli {

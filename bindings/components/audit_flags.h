@@ -1,7 +1,7 @@
 // --audit-*, by which kube-apiserver is told what to record.
 #pragma once
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/apiserver/audit_flags.h"
 
 namespace kp::cli {

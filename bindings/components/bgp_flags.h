@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/addons/bgp/session.h"
 
 namespace kp::cli {

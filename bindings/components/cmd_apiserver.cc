@@ -3,13 +3,13 @@
 #include <string>
 #include <vector>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
 #include "bindings/cli/envtest/apiserver_other_flags.h"
 #include "bindings/cli/envtest/serving_certificate.h"
 #include "bindings/cli/envtest/upstream_help.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/components/audit_flags.h"
-#include "fixtures/user/environment/user_network.h"
+#include "fixtures/host/environment/user_network.h"
 #include "reference/apiserver/admission/plugin_names.h"
 #include "reference/apiserver/kinds/feature_gates.h"
 #include "reference/apiserver/options.h"

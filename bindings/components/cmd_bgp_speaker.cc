@@ -1,6 +1,6 @@
 // kubeproof tool component bgp-speaker: announces the external addresses of Services for one node.
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/components/bgp_flags.h"
 #include "reference/addons/bgp/speaker.h"
 #include "reference/containers/network/network_visit.h"

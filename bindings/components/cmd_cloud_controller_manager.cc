@@ -1,8 +1,8 @@
 // kubeproof tool component cloud-controller-manager: upstream's flag names, with a cloud that is a file.
 #include <algorithm>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/components/secure_port_flags.h"
 #include "reference/controllers/cloud/cloud.h"
 #include "reference/controllers/manager.h"

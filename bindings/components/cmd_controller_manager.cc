@@ -1,11 +1,11 @@
 // kubeproof tool component controller-manager: upstream's flag names, where they mean something here.
 #include <cstdlib>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/components/secure_port_flags.h"
 #include "bindings/components/signing_flags.h"
-#include "fixtures/user/environment/local_time_zone.h"
+#include "fixtures/host/environment/local_time_zone.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/controllers/manager.h"
 

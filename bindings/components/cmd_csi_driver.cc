@@ -1,8 +1,8 @@
 // kubeproof tool component csi-driver: a folder of this machine as a storage driver.
 #include <filesystem>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "fixtures/storage_driver/folder_driver.h"
 #include "reference/base/strings.h"
 

@@ -1,8 +1,8 @@
 // kubeproof tool component device-driver: a driver of devices that there are not.
 #include <filesystem>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "fixtures/device_driver/device_driver.h"
 
 namespace kp::cli {

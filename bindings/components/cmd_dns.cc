@@ -1,7 +1,7 @@
 // kubeproof tool component dns: the names of a cluster, for its pods.
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "fixtures/host/firewall_feed.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "fixtures/host/nodes/firewall_feed.h"
 #include "reference/addons/dns/server.h"
 #include "reference/containers/network/network_visit.h"
 #include "reference/metrics/serving/port.h"

@@ -1,6 +1,6 @@
 // kubeproof tool component federation: places objects on several clusters.
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/addons/federation/federation.h"
 
 namespace kp::cli {

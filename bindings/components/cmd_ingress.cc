@@ -1,7 +1,7 @@
 // kubeproof tool component ingress: an Ingress controller, with the bundled proxy, HAProxy or nginx.
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "fixtures/host/proxy_processes.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "fixtures/host/nodes/proxy_processes.h"
 #include "reference/addons/ingress/controller.h"
 #include "reference/addons/ingress/gateway/controller.h"
 #include "reference/addons/ingress/proxy.h"

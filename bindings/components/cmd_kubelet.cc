@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/components/kubelet_certificate_flags.h"
 #include "bindings/components/kubelet_config_file.h"
 #include "bindings/components/kubelet_eviction_flags.h"
@@ -16,8 +16,8 @@
 #include "bindings/components/node_firewall.h"
 #include "bindings/components/node_proxy.h"
 #include "fixtures/clients/service_browser.h"
-#include "fixtures/user/environment/user_network.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/environment/user_network.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/base/architecture.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/strings.h"

@@ -1,6 +1,6 @@
 // kubeproof tool component load-balancer: serves the addresses that the local cloud gives to Services.
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/addons/balancer/balancer.h"
 #include "reference/addons/balancer/kernel/kernel_gateway.h"
 #include "reference/base/strings.h"

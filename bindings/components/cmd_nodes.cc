@@ -1,6 +1,6 @@
 // kubeproof tool component nodes: simulated nodes, as many as are wanted, for any cluster.
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/components/kubelet_server_flags.h"
 #include "bindings/components/node_rules.h"
 #include "fixtures/clients/service_browser.h"

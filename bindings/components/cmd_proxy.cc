@@ -3,8 +3,8 @@
 
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/components/node_proxy.h"
 #include "bindings/components/secure_port_flags.h"
 #include "reference/base/strings.h"

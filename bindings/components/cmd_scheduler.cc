@@ -1,8 +1,8 @@
 // kubeproof tool component scheduler: upstream's flag names, where they mean something here.
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/components/scheduler_config.h"
 #include "bindings/components/secure_port_flags.h"
 #include "reference/base/strings.h"

@@ -1,7 +1,7 @@
 // kubeproof tool component state-metrics: the state of objects for Prometheus. The flag names are those of
 // kube-state-metrics.
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/metrics/serving/port.h"
 #include "reference/metrics/state/object_states.h"
 

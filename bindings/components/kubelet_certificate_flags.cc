@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/client/kubeconfig.h"
 #include "reference/wire/certificate_expiry.h"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/kubelet/certificates/node_certificates.h"
 
 namespace kp::cli {

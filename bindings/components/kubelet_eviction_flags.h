@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/kubelet/eviction/thresholds.h"
 
 namespace kp::cli {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/kubelet/server/server.h"
 #include "reference/runtime/env.h"
 

@@ -1,6 +1,6 @@
 #include "bindings/components/node_firewall.h"
 
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
 #include "reference/addons/firewall/policy_table.h"
 #include "reference/containers/kernel/loopback_network.h"
 #include "reference/proxy/kernel/modes.h"

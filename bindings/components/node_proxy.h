@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/client/kube.h"
 #include "reference/proxy/proxy.h"
 

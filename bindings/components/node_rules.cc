@@ -1,6 +1,6 @@
 #include "bindings/components/node_rules.h"
 
-#include "fixtures/user/files/bounded_read.h"
+#include "fixtures/host/files/bounded_read.h"
 
 namespace kp::cli {
 

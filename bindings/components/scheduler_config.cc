@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 
 namespace kp::cli {
 

@@ -2,7 +2,7 @@
 
 #include <tuple>
 
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
 #include "bindings/components/self_signed.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/base/strings.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/metrics/serving/port.h"
 
 namespace kp::cli {

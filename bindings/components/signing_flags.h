@@ -4,7 +4,7 @@
 #include <array>
 #include <string>
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/controllers/options.h"
 #include "reference/runtime/env.h"
 

@@ -5,8 +5,8 @@
 
 #include "chaos/history/run_evidence.h"
 #include "chaos/history/seed_run.h"
-#include "fixtures/user/processes/job_pool.h"
-#include "fixtures/user/processes/own_process.h"
+#include "fixtures/host/processes/job_pool.h"
+#include "fixtures/host/processes/own_process.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 #include "reports/history_claim.h"

@@ -5,7 +5,7 @@
 #include "conformance/compare/field_report.h"
 #include "conformance/compare/find_kinds.h"
 #include "conformance/compare/side_by_side.h"
-#include "fixtures/user/kubeconfig/kubeconfig_files.h"
+#include "fixtures/backends/kubeconfig/kubeconfig_files.h"
 #include "properties/requests/draw.h"
 #include "properties/requests/namespace_removal.h"
 #include "reference/base/strings.h"

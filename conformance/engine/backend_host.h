@@ -17,8 +17,8 @@
 #include "conformance/runner.h"
 #include "conformance/selection.h"
 #include "fixtures/backends/cluster/cluster.h"
+#include "fixtures/backends/releases/stock_release.h"
 #include "fixtures/backends/stores/foreign_store.h"
-#include "fixtures/user/releases/stock_release.h"
 #include "reference/base/kubernetes_version.h"
 #include "reports/reason.h"
 

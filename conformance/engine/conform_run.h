@@ -11,7 +11,7 @@
 #include "conformance/engine/run_options.h"
 #include "conformance/engine/run_recorder.h"
 #include "conformance/engine/selected_tests.h"
-#include "fixtures/user/processes/job_pool.h"
+#include "fixtures/host/processes/job_pool.h"
 
 namespace kp::cli {
 

@@ -7,7 +7,7 @@
 
 #include "conformance/engine/conform_plan.h"
 #include "conformance/guest/guest_run.h"
-#include "fixtures/user/processes/job_pool.h"
+#include "fixtures/host/processes/job_pool.h"
 
 namespace kp::cli {
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "conformance/engine/conform_plan.h"
-#include "fixtures/user/processes/job_pool.h"
+#include "fixtures/host/processes/job_pool.h"
 #include "reports/results.h"
 
 namespace kp::cli {

@@ -8,7 +8,7 @@
 #include "chaos/mutants.h"
 #include "conformance/behaviour.h"
 #include "conformance/catalogue.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 
 namespace kp::cli {
 namespace {

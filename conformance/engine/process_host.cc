@@ -12,7 +12,7 @@
 #include "conformance/guest/guest_run.h"
 #include "fixtures/backends/processes/process_ingress.h"
 #include "fixtures/backends/start_cluster.h"
-#include "fixtures/user/processes/start_slot.h"
+#include "fixtures/host/processes/start_slot.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reference/containers/host_features.h"

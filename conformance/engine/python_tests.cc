@@ -10,7 +10,7 @@
 
 #include "conformance/engine/job_order.h"
 #include "conformance/note.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"

@@ -6,7 +6,7 @@
 
 #include "conformance/catalogue.h"
 #include "conformance/guest/add_ons.h"
-#include "fixtures/user/environment/user_network.h"
+#include "fixtures/host/environment/user_network.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/joined_files.h"

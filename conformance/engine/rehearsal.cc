@@ -8,7 +8,7 @@
 #include "conformance/guest/footprint.h"
 #include "conformance/guest/guest_run.h"
 #include "fixtures/backends/start_cluster.h"
-#include "fixtures/user/processes/job_pool.h"
+#include "fixtures/host/processes/job_pool.h"
 #include "reference/api/schema.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/interruption.h"

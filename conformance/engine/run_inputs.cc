@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "conformance/engine/release_survey.h"
-#include "fixtures/user/files/bounded_read.h"
+#include "fixtures/host/files/bounded_read.h"
 #include "reference/runtime/posix/posix_env.h"
 #include "reports/runs/baseline_file.h"
 

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "conformance/engine/baseline.h"
-#include "fixtures/user/files/bounded_read.h"
+#include "fixtures/host/files/bounded_read.h"
 #include "reference/runtime/posix/posix_env.h"
 #include "reports/literal_text.h"
 

@@ -6,7 +6,7 @@
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/guest_run.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 

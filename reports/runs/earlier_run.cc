@@ -9,9 +9,9 @@
 #include <set>
 #include <utility>
 
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/secrets/command_line.h"
-#include "fixtures/user/secrets/redaction.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/secrets/command_line.h"
+#include "fixtures/host/secrets/redaction.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"

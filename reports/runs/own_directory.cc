@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <map>
 
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 #include "reports/runs/earlier_run.h"

@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/secrets/redaction.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/secrets/redaction.h"
 #include "properties/history/binary.h"
 #include "reports/runs/earlier_run.h"
 

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 #include <stdlib.h>
 
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/containers/images/tar.h"
 #include "reference/runtime/posix/posix_env.h"
 #include "reports/run_files.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reports/render.h"
 #include "reports/runs/earlier_run.h"
 #include "reports/runs/own_directory.h"

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <map>
 
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reports/run_files.h"
 
 namespace kp::cli {

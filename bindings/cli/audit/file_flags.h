@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "bindings/cli/invocation/flags.h"
+#include "bindings/cli/invocation/stock_flags.h"
 #include "chaos/audit/charts/audit.h"
-#include "fixtures/options/flags.h"
-#include "fixtures/options/stock_flags.h"
 
 namespace kp::cli {
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "bindings/cli/invocation/flags.h"
 #include "fixtures/injection/faults/fault.h"
-#include "fixtures/options/flags.h"
 
 namespace kp::cli {
 

@@ -6,8 +6,8 @@
 
 #include "bindings/cli/chaos/agent_choices.h"
 #include "bindings/cli/chaos/image_delivery.h"
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/agent/manifest.h"
 #include "chaos/agent/namespace_limit.h"
 #include "chaos/agent/orders.h"

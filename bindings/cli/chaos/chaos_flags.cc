@@ -1,6 +1,6 @@
 #include "bindings/cli/chaos/chaos_flags.h"
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

@@ -6,14 +6,14 @@
 
 #include "bindings/cli/chaos/agent_choices.h"
 #include "bindings/cli/chaos/agent_install.h"
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/command_table.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/agent/agent.h"
 #include "chaos/agent/host/packet_selection.h"
 #include "chaos/agent/host/shared_resources.h"
 #include "chaos/agent/manifest.h"
-#include "fixtures/options/command_table.h"
-#include "fixtures/user/kubeconfig/kubeconfig_login.h"
+#include "fixtures/backends/kubeconfig/kubeconfig_login.h"
 #include "reference/api/codecs/json.h"
 #include "reference/client/patient_client.h"
 

@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <utility>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/conclusion.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reports/runs/earlier_run.h"
 #include "reports/runs/report_file.h"
 #include "reports/runs/run_folder.h"

@@ -6,12 +6,12 @@
 #include <filesystem>
 
 #include "bindings/cli/chaos/held_input.h"
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/experiments/host/local_runs.h"
-#include "fixtures/user/secrets/private_text.h"
-#include "fixtures/user/secrets/sources.h"
+#include "fixtures/host/secrets/private_text.h"
+#include "fixtures/host/secrets/sources.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"

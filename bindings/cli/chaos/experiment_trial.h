@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "bindings/cli/invocation/stock_flags.h"
 #include "chaos/experiments/host/engine.h"
-#include "fixtures/options/stock_flags.h"
 
 namespace kp::cli {
 

@@ -3,13 +3,13 @@
 #include <cstdio>
 
 #include "bindings/cli/chaos/held_input.h"
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/experiments/host/experiment_file.h"
 #include "chaos/experiments/host/guarded_traffic.h"
 #include "chaos/experiments/host/local_runs.h"
 #include "chaos/experiments/runner/traffic/objective.h"
-#include "fixtures/user/environment/user_network.h"
+#include "fixtures/host/environment/user_network.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::cli {

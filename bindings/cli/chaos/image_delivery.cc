@@ -4,14 +4,14 @@
 
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/experiments/install/agent_image.h"
+#include "fixtures/host/processes/own_process.h"
+#include "fixtures/host/processes/program_output.h"
+#include "fixtures/images/image_export.h"
 #include "fixtures/injection/disks/guarded_folder.h"
 #include "fixtures/rootless/own_root.h"
-#include "fixtures/user/images/image_export.h"
-#include "fixtures/user/processes/own_process.h"
-#include "fixtures/user/processes/program_output.h"
 #include "reference/base/architecture.h"
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/containers/registry/access.h"
 
 namespace kp::cli {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/experiments/host/local_runs.h"
 #include "chaos/experiments/runner/experiment_history.h"
 

@@ -3,11 +3,11 @@
 
 #include "bindings/cli/chaos/held_traffic.h"
 #include "bindings/cli/chaos/workload_commands.h"
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/experiments/host/generator/generator.h"
 #include "chaos/experiments/install/agent_image.h"
-#include "fixtures/user/environment/user_network.h"
+#include "fixtures/host/environment/user_network.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::cli {

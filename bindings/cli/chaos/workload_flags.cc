@@ -4,7 +4,7 @@
 #include <set>
 
 #include "chaos/audit/workloads/plan.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

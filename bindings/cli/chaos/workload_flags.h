@@ -5,9 +5,9 @@
 #include <string>
 
 #include "bindings/cli/audit/file_flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "chaos/audit/workloads/subject.h"
 #include "chaos/experiments/host/experiment_cluster.h"
-#include "fixtures/options/flags.h"
 
 namespace kp::cli {
 

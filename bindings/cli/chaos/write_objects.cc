@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/experiments/host/experiment_file.h"
 #include "fixtures/install/applier.h"
 #include "reference/api/codecs/yaml.h"

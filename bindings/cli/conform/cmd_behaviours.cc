@@ -5,8 +5,9 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/flags.h"
 #include "conformance/behaviour.h"
 #include "conformance/catalogue.h"
 #include "conformance/engine/confirmations.h"
@@ -16,7 +17,6 @@
 #include "conformance/engine/uncited_ids.h"
 #include "conformance/note.h"
 #include "conformance/selection.h"
-#include "fixtures/options/flags.h"
 #include "reference/base/strings.h"
 #include "reports/runs/run_folder.h"
 

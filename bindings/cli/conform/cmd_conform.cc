@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
 #include "bindings/cli/conform/conform_options.h"
 #include "bindings/cli/conform/determinism.h"
 #include "bindings/cli/conform/run_summary.h"
-#include "bindings/cli/up/rootless.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/rootless.h"
 #include "conformance/engine/clean_up.h"
 #include "conformance/engine/cluster_role.h"
 #include "conformance/engine/conform_run.h"

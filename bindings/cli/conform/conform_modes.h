@@ -2,7 +2,7 @@
 #pragma once
 
 #include "bindings/cli/conform/conform_options.h"
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 
 namespace kp::cli {
 

@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
+#include "bindings/cli/invocation/etcd_access.h"
+#include "bindings/cli/invocation/stock_flags.h"
 #include "conformance/engine/run_options.h"
-#include "fixtures/options/etcd_access.h"
-#include "fixtures/options/stock_flags.h"
 
 namespace kp::cli {
 

@@ -9,9 +9,9 @@
 #include <map>
 #include <set>
 
-#include "bindings/cli/conclusion.h"
+#include "bindings/cli/invocation/conclusion.h"
 #include "conformance/engine/sim_host.h"
-#include "fixtures/user/processes/job_pool.h"
+#include "fixtures/host/processes/job_pool.h"
 #include "reference/base/strings.h"
 #include "reports/verdict.h"
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "bindings/cli/judging_flags.h"
+#include "bindings/cli/invocation/judging_flags.h"
 #include "conformance/engine/declarations.h"
 #include "conformance/engine/explorations.h"
 #include "conformance/engine/failure_list.h"

@@ -3,9 +3,9 @@
 
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/up/rootless.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/rootless.h"
 #include "fixtures/injection/network/way_out.h"
 #include "fixtures/rootless/own_root.h"
 #include "reference/containers/host_features.h"

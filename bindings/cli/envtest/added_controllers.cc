@@ -7,15 +7,15 @@
 #include <cstdio>
 #include <string_view>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
 #include "bindings/cli/envtest/upstream_help.h"
 #include "bindings/cli/envtest/upstream_programs.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "fixtures/backends/cluster/cluster_dns.h"
 #include "fixtures/backends/cluster/components.h"
 #include "fixtures/backends/cluster/credentials.h"
 #include "fixtures/clients/service_browser.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reference/kubelet/simulated/played_nodes.h"
 #include "reference/runtime/posix/signals.h"

@@ -1,7 +1,7 @@
 // The flags of kube-apiserver 1.37 that the bundled server does not know: most tune what is built otherwise here.
 #pragma once
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 
 namespace kp::cli {
 

@@ -1,11 +1,11 @@
-#include "fixtures/user/envtest/assets_folder.h"
+#include "bindings/cli/envtest/assets_folder.h"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 
 #include "bindings/cli/envtest/upstream_programs.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/containers/kernel/files.h"
 
 namespace kp::cli {

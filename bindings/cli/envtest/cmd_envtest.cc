@@ -7,14 +7,14 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
 #include "bindings/cli/envtest/added_controllers.h"
+#include "bindings/cli/envtest/assets_folder.h"
 #include "bindings/cli/envtest/upstream_help.h"
 #include "bindings/cli/envtest/upstream_programs.h"
-#include "fixtures/user/envtest/assets_folder.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/images/image_folder.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/images/image_folder.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/kubernetes_version.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "fixtures/options/command_table.h"
+#include "bindings/cli/invocation/command_table.h"
 
 namespace kp::cli {
 namespace {

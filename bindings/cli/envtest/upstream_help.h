@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "fixtures/options/flags.h"
-#include "fixtures/user/envtest/assets_folder.h"
+#include "bindings/cli/envtest/assets_folder.h"
+#include "bindings/cli/invocation/flags.h"
 
 namespace kp::cli {
 

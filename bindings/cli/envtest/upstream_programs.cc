@@ -8,8 +8,8 @@
 #include <cstring>
 #include <filesystem>
 
-#include "bindings/cli/commands.h"
 #include "bindings/cli/envtest/upstream_help.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/base/kubernetes_version.h"
 #include "reference/base/strings.h"
 

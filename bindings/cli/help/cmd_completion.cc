@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
 #include "bindings/cli/help/completion.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 
 namespace kp::cli {
 namespace {

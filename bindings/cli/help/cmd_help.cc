@@ -4,11 +4,11 @@
 #include <string>
 #include <utility>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
 #include "bindings/cli/help/help_text.h"
 #include "bindings/cli/help/man_page.h"
 #include "bindings/cli/help/reference_pages.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/containers/kernel/files.h"
 #include "reports/runs/report_file.h"
 

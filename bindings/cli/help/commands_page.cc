@@ -83,7 +83,7 @@ std::string MarkdownText(std::string_view text) {
 std::string MarkdownCode(std::string_view text) { return MarkdownText("`" + std::string(text) + "`"); }
 
 std::string CommandsPage() {
-  std::string page = MarkdownTitle("Commands", "fixtures/options/commands");
+  std::string page = MarkdownTitle("Commands", "bindings/cli/invocation/commands");
   page += "\nThis page lists every command and flag. `kubeproof help COMMAND` prints the part about one command.\n";
   for (const CommandGroup& group : CommandGroups()) {
     page += "\n| " + group.heading + " | |\n|---|---|\n";

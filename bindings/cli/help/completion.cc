@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "fixtures/options/command_table.h"
+#include "bindings/cli/invocation/command_table.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

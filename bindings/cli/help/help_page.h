@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "fixtures/options/command_table.h"
+#include "bindings/cli/invocation/command_table.h"
 
 namespace kp::cli {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "fixtures/options/command_table.h"
+#include "bindings/cli/invocation/command_table.h"
 
 namespace kp::cli {
 

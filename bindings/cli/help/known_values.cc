@@ -3,7 +3,7 @@
 #include <string_view>
 
 #include "bindings/cli/help/completion.h"
-#include "bindings/cli/tool/benchmark_names.h"
+#include "bindings/tools/benchmark_names.h"
 #include "chaos/audit/charts/finding.h"
 #include "chaos/audit/workloads/plan.h"
 #include "chaos/experiments/runner/plan/experiment_library.h"

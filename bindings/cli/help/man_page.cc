@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "bindings/cli/help/help_page.h"
-#include "bindings/cli/version.h"
+#include "bindings/cli/invocation/version.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

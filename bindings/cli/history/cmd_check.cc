@@ -7,13 +7,13 @@
 #include <optional>
 #include <vector>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
-#include "bindings/cli/dry_run.h"
 #include "bindings/cli/history/memory_bound.h"
-#include "fixtures/user/files/bounded_read.h"
-#include "fixtures/user/files/whole_file.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/dry_run.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "fixtures/host/files/bounded_read.h"
+#include "fixtures/host/files/whole_file.h"
 #include "properties/checkers/linearizable.h"
 #include "properties/checkers/ties.h"
 #include "properties/history/activity.h"

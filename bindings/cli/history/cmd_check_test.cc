@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "bindings/cli/dispatch.h"
-#include "fixtures/user/files/test_file.h"
+#include "fixtures/host/files/test_file.h"
 
 namespace kp::cli {
 namespace {

@@ -1,10 +1,10 @@
 // kubeproof history record: clients work on a cluster while it is being broken, and what they saw is judged.
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
-#include "bindings/cli/dry_run.h"
 #include "bindings/cli/history/run_flags.h"
-#include "fixtures/user/files/whole_file.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/dry_run.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/base/mutant.h"
 #include "reports/replay_command.h"
 

@@ -1,9 +1,9 @@
 #include "bindings/cli/history/run_flags.h"
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/flags.h"
 #include "chaos/faults/random_faults.h"
-#include "fixtures/options/flags.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

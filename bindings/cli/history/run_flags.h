@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "bindings/cli/invocation/etcd_access.h"
+#include "bindings/cli/invocation/stock_flags.h"
 #include "chaos/history/history_run.h"
-#include "fixtures/options/etcd_access.h"
-#include "fixtures/options/stock_flags.h"
 
 namespace kp::cli {
 

@@ -2,18 +2,18 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
-#include "bindings/cli/dry_run.h"
 #include "bindings/cli/hunt/hunt_duration.h"
 #include "bindings/cli/hunt/hunt_kubernetes_command.h"
 #include "bindings/cli/hunt/hunt_operator_command.h"
 #include "bindings/cli/hunt/search_command.h"
+#include "bindings/cli/invocation/command_table.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/dry_run.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/hunt/store/hunt.h"
 #include "chaos/hunt/store/recipes.h"
 #include "chaos/hunt/store/workloads.h"
-#include "fixtures/options/command_table.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 

@@ -1,14 +1,14 @@
 // kubeproof hunt store --soak
 #include <algorithm>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
-#include "bindings/cli/dry_run.h"
 #include "bindings/cli/hunt/search_command.h"
+#include "bindings/cli/invocation/command_table.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/dry_run.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/faults/fault_spec.h"
 #include "chaos/hunt/store/soak.h"
-#include "fixtures/options/command_table.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 

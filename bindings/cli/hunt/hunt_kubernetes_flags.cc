@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "bindings/cli/invocation/flags.h"
 #include "chaos/hunt/kubernetes/scenario.h"
 #include "conformance/catalogue.h"
+#include "fixtures/backends/releases/stock_release.h"
 #include "fixtures/injection/network/network_namespace.h"
-#include "fixtures/options/flags.h"
-#include "fixtures/user/releases/stock_release.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/interruption.h"
 #include "reports/replay_command.h"

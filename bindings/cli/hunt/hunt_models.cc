@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <csignal>
 
-#include "bindings/cli/commands.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "conformance/engine/backend_host.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/posix/posix_env.h"

@@ -4,11 +4,11 @@
 
 #include "bindings/cli/hunt/hunt_duration.h"
 #include "bindings/cli/hunt/stand_in_images.h"
+#include "bindings/cli/invocation/flags.h"
+#include "fixtures/host/environment/user_network.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/secrets/redaction.h"
 #include "fixtures/injection/faults/fault_table.h"
-#include "fixtures/options/flags.h"
-#include "fixtures/user/environment/user_network.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/secrets/redaction.h"
 #include "reference/base/strings.h"
 #include "reports/runs/own_directory.h"
 

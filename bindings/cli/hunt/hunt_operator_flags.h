@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "bindings/cli/invocation/stock_flags.h"
 #include "chaos/hunt/operators/search/hunt_changes.h"
 #include "chaos/hunt/operators/search/hunt_operator.h"
-#include "fixtures/options/stock_flags.h"
 
 namespace kp::cli {
 

@@ -4,10 +4,10 @@
 #include <filesystem>
 
 #include "bindings/cli/hunt/hunt_operator_flags.h"
-#include "bindings/cli/judging_flags.h"
+#include "bindings/cli/invocation/judging_flags.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/secrets/command_line.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/secrets/command_line.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/mutant.h"

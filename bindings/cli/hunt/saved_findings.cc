@@ -11,13 +11,13 @@
 #include <deque>
 #include <filesystem>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "fixtures/counted.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/processes/job_pool.h"
+#include "fixtures/host/secrets/command_line.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/processes/job_pool.h"
-#include "fixtures/user/secrets/command_line.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/codecs/yaml_files.h"
 #include "reference/base/sha.h"

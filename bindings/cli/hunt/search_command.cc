@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "fixtures/counted.h"
 #include "reports/literal_text.h"
 #include "reports/runs/earlier_run.h"

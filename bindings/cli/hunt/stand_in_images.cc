@@ -1,7 +1,7 @@
 #include "bindings/cli/hunt/stand_in_images.h"
 
-#include "bindings/cli/commands.h"
 #include "bindings/cli/image/system_image.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/base/strings.h"
 #include "reference/containers/host_features.h"
 #include "reference/containers/images/image_archive.h"

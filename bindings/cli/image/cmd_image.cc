@@ -6,15 +6,15 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
 #include "bindings/cli/image/system_image.h"
+#include "bindings/cli/invocation/command_table.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/experiments/install/agent_image.h"
-#include "fixtures/options/command_table.h"
+#include "fixtures/host/environment/user_network.h"
+#include "fixtures/images/image_export.h"
+#include "fixtures/images/image_folder.h"
 #include "fixtures/rootless/own_root.h"
-#include "fixtures/user/environment/user_network.h"
-#include "fixtures/user/images/image_export.h"
-#include "fixtures/user/images/image_folder.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/architecture.h"
 #include "reference/base/strings.h"

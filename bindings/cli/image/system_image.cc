@@ -6,8 +6,8 @@
 
 #include <cerrno>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/containers/kernel/files.h"
 #include "reference/containers/runtime/spawn.h"
 

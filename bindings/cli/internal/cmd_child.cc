@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "fixtures/injection/disks/sync_orders.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/posix/signals.h"

@@ -1,7 +1,7 @@
 // kubeproof enclosure: holds the namespaces that members of a store live in, the wire between them and their disks. Not
 // for people.
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "fixtures/control/line_server.h"
 #include "fixtures/injection/disks/member_disks.h"
 #include "fixtures/injection/network/switchboard.h"

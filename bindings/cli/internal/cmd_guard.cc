@@ -5,8 +5,8 @@
 #include <sys/types.h>
 #include <unistd.h>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "fixtures/backends/processes/process_child.h"
 #include "fixtures/injection/disks/temporary_mark.h"
 #include "reference/containers/orphan_cleanup.h"

@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <string>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/cli/python/package_folder.h"
 #include "reference/base/mutant.h"
 

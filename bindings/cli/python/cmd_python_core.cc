@@ -1,7 +1,7 @@
 // kubeproof python-core: the process behind the Python package where it has no extension module.
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/version.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/version.h"
 #include "bindings/python/core/methods.h"
 #include "bindings/python/core/socket_server.h"
 #include "reference/runtime/posix/signals.h"

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "bindings/cli/version.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/images/image_folder.h"
+#include "bindings/cli/invocation/version.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/images/image_folder.h"
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"
 

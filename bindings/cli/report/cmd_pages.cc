@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/flags.h"
 #include "conformance/engine/statement_results.h"
-#include "fixtures/options/flags.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {

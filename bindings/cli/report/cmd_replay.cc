@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
 #include "bindings/cli/hunt/saved_findings.h"
-#include "fixtures/options/command_table.h"
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/command_table.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/base/wildcards.h"
 #include "reports/literal_text.h"
 #include "reports/replay_command.h"

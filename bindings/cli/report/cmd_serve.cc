@@ -1,8 +1,8 @@
 // kubeproof report serve: the runs of a folder in a web browser, until Ctrl-C.
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/base/strings.h"
 #include "reports/runs/run_browser.h"
 

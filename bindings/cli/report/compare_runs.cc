@@ -3,9 +3,9 @@
 #include <cstdio>
 #include <map>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/experiments/runner/experiment_timeline.h"
 #include "reports/literal_text.h"
 #include "reports/run_kind.h"

@@ -8,15 +8,15 @@
 #include <filesystem>
 
 #include "bindings/cli/chaos/image_delivery.h"
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
 #include "bindings/cli/dispatch.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/cli/spread/operator_shard.h"
 #include "bindings/cli/spread/spread_flags.h"
 #include "chaos/spread/delivery.h"
 #include "fixtures/backends/processes/process_child.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/processes/own_process.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/processes/own_process.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

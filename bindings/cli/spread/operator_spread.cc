@@ -3,15 +3,15 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
 #include "bindings/cli/hunt/hunt_operator_command.h"
 #include "bindings/cli/hunt/saved_findings.h"
 #include "bindings/cli/hunt/search_command.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/spread/merge.h"
 #include "chaos/spread/merged_operator_hunt.h"
-#include "fixtures/user/secrets/command_line.h"
+#include "fixtures/host/secrets/command_line.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
 #include "reports/replay_command.h"

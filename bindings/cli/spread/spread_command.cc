@@ -6,14 +6,14 @@
 #include <cstdio>
 #include <filesystem>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/cli/spread/operator_shard.h"
 #include "bindings/cli/spread/operator_spread.h"
 #include "chaos/experiments/install/installation.h"
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
-#include "fixtures/user/processes/program_output.h"
-#include "fixtures/user/secrets/command_line.h"
+#include "fixtures/host/processes/program_output.h"
+#include "fixtures/host/secrets/command_line.h"
 #include "reference/base/architecture.h"
 #include "reference/containers/kernel/interruption.h"
 #include "reports/literal_text.h"

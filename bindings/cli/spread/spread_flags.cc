@@ -4,7 +4,7 @@
 #include <charconv>
 #include <filesystem>
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 #include "reference/api/quantity.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"

@@ -3,13 +3,13 @@
 #include <cstdio>
 #include <filesystem>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "chaos/hunt/search/search_claim.h"
 #include "chaos/spread/merge.h"
 #include "conformance/engine/failure_list.h"
-#include "fixtures/user/secrets/command_line.h"
+#include "fixtures/host/secrets/command_line.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
 #include "reports/replay_command.h"

@@ -1,6 +1,6 @@
 // kubeproof relay: the load balancer and egress proxy of a cluster's API servers. It is internal.
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "fixtures/backends/stock/relay.h"
 
 namespace kp::cli {

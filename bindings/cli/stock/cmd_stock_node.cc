@@ -11,10 +11,10 @@
 #include <cerrno>
 #include <csignal>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "fixtures/host/node_cgroups.h"
-#include "fixtures/host/node_root.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "fixtures/host/nodes/node_cgroups.h"
+#include "fixtures/host/nodes/node_root.h"
 #include "reference/containers/kernel/files.h"
 
 namespace kp::cli {

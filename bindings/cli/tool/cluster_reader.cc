@@ -1,8 +1,8 @@
 #include "bindings/cli/tool/cluster_reader.h"
 
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
 #include "fixtures/backends/cluster/await.h"
-#include "fixtures/user/kubeconfig/user_kubeconfig.h"
+#include "fixtures/backends/kubeconfig/user_kubeconfig.h"
 #include "reference/client/kubeconfig.h"
 #include "reference/client/patient_client.h"
 

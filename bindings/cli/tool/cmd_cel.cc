@@ -3,9 +3,9 @@
 #include <string>
 #include <vector>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "fixtures/user/files/whole_file.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml_files.h"
 #include "reference/cel/json.h"

@@ -1,11 +1,11 @@
 // kubeproof tool explain: why a pod runs where it does, and who may connect to whom.
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/command_table.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/cli/tool/cluster_reader.h"
 #include "bindings/cli/tool/explain_network.h"
-#include "fixtures/options/command_table.h"
 #include "reference/client/resources.h"
 #include "reference/scheduler/explain.h"
 

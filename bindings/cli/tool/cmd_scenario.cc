@@ -3,10 +3,10 @@
 
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
-#include "bindings/cli/up/rootless.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/rootless.h"
 #include "fixtures/backends/cluster/bundled_images.h"
 #include "fixtures/backends/start_cluster.h"
 #include "fixtures/scenarios/scenario.h"

@@ -4,8 +4,8 @@
 #include <cstdio>
 #include <optional>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/addons/firewall/judgement.h"
 #include "reference/api/views/addresses.h"
 #include "reference/api/views/node.h"

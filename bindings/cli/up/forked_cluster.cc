@@ -2,7 +2,7 @@
 
 #include "bindings/cli/dispatch.h"
 #include "fixtures/backends/cluster/bundled_images.h"
-#include "fixtures/user/processes/own_process.h"
+#include "fixtures/host/processes/own_process.h"
 #include "reference/api/schema.h"
 #include "reference/runtime/subprocess/forked_start.h"
 #include "reference/wire/tls.h"

@@ -3,10 +3,10 @@
 #include <filesystem>
 #include <optional>
 
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
 #include "fixtures/backends/awaited_call.h"
+#include "fixtures/backends/kubeconfig/kubeconfig_edit.h"
 #include "fixtures/install/applier.h"
-#include "fixtures/user/kubeconfig/kubeconfig_edit.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/client/kubeconfig.h"

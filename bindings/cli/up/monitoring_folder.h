@@ -5,7 +5,7 @@
 #include <string>
 
 #include "fixtures/backends/processes/process_cluster.h"
-#include "fixtures/user/files/written_files.h"
+#include "fixtures/host/files/written_files.h"
 #include "reference/client/informer.h"
 
 namespace kp::cli {

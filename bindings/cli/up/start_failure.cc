@@ -1,7 +1,7 @@
 #include "bindings/cli/up/start_failure.h"
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "reference/containers/kernel/interruption.h"
 
 namespace kp::cli {

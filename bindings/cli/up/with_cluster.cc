@@ -8,8 +8,8 @@
 #include <cstdio>
 #include <string_view>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/up/stop_signals.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/stop_signals.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/subprocess/subprocess.h"

@@ -2,18 +2,18 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
 #include "bindings/cli/conform/conform_options.h"
-#include "bindings/cli/dry_run.h"
-#include "bindings/cli/judging_flags.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/dry_run.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/judging_flags.h"
 #include "bindings/cli/upgrade/upgrade_flags.h"
 #include "chaos/experiments/host/experiment_file.h"
 #include "chaos/experiments/upgrade/watched_upgrade.h"
+#include "fixtures/host/secrets/command_line.h"
 #include "fixtures/injection/disks/guarded_folder.h"
 #include "fixtures/injection/faults/fault_port.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/user/secrets/command_line.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <set>
 
-#include "bindings/cli/upgrade/release_flag.h"
-#include "fixtures/options/flags.h"
-#include "fixtures/user/releases/stock_release.h"
+#include "bindings/cli/invocation/flags.h"
+#include "bindings/cli/invocation/release_flag.h"
+#include "fixtures/backends/releases/stock_release.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

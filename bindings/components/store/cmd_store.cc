@@ -10,8 +10,8 @@
 #include <optional>
 #include <string>
 
-#include "bindings/cli/commands.h"
 #include "bindings/cli/envtest/upstream_help.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/components/store/data_lock.h"
 #include "bindings/components/store/store_flags.h"
 #include "bindings/components/store/store_folder.h"

@@ -2,10 +2,10 @@
 #include <cstdio>
 #include <optional>
 
-#include "bindings/cli/commands.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/flags.h"
 #include "fixtures/backends/cluster/await.h"
-#include "fixtures/options/flags.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/posix/posix_env.h"
 #include "reference/store/restore.h"

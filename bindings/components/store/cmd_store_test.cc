@@ -10,8 +10,8 @@
 #include <fstream>
 #include <optional>
 
-#include "bindings/cli/commands.h"
 #include "bindings/cli/dispatch.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "fixtures/injection/network/held_port.h"
 #include "reference/client/etcd.h"
 #include "reference/runtime/posix/posix_env.h"

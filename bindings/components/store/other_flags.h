@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "fixtures/options/flags.h"
+#include "bindings/cli/invocation/flags.h"
 
 namespace kp::cli {
 

@@ -2,7 +2,7 @@
 
 #include "bindings/components/store/other_flags.h"
 #include "bindings/components/store/store_config_file.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/base/strings.h"
 #include "reference/store/member/auto_compactor.h"

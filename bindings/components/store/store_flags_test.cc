@@ -4,7 +4,7 @@
 
 #include <map>
 
-#include "fixtures/user/files/test_file.h"
+#include "fixtures/host/files/test_file.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/sim/world.h"
 

@@ -4,11 +4,11 @@
 #include <cstdio>
 #include <string>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
+#include "bindings/cli/invocation/command_table.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "bindings/components/store/data_lock.h"
 #include "fixtures/backends/cluster/await.h"
-#include "fixtures/options/command_table.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/posix/posix_env.h"
 #include "reference/store/backup/state_image.h"

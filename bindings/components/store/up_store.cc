@@ -2,9 +2,9 @@
 
 #include <cstdio>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/up/stop_signals.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/exit_code.h"
+#include "bindings/cli/invocation/stop_signals.h"
 #include "fixtures/backends/processes/data_directory.h"
 #include "fixtures/backends/stores/store_cluster.h"
 #include "fixtures/control/control.h"

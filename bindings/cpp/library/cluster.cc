@@ -5,10 +5,10 @@
 #include "chaos/api/component_doors.h"
 #include "chaos/experiments/runner/probes/field_check.h"
 #include "fixtures/backends/cluster/await.h"
+#include "fixtures/backends/kubeconfig/kubeconfig_login.h"
 #include "fixtures/backends/start_cluster.h"
+#include "fixtures/host/files/whole_file.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/kubeconfig/kubeconfig_login.h"
 
 namespace kubeproof {
 namespace {

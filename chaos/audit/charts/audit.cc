@@ -9,7 +9,7 @@
 #include "chaos/audit/charts/judgement.h"
 #include "chaos/audit/charts/report/location.h"
 #include "fixtures/counted.h"
-#include "fixtures/user/secrets/redaction.h"
+#include "fixtures/host/secrets/redaction.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::charts {

@@ -1,7 +1,7 @@
 #include "chaos/audit/charts/jobs.h"
 
-#include "fixtures/user/processes/job_pool.h"
-#include "fixtures/user/secrets/redaction.h"
+#include "fixtures/host/processes/job_pool.h"
+#include "fixtures/host/secrets/redaction.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::chaos::charts {

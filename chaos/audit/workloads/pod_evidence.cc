@@ -8,8 +8,8 @@
 
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "fixtures/backends/awaited_call.h"
-#include "fixtures/user/secrets/private_text.h"
-#include "fixtures/user/secrets/sources.h"
+#include "fixtures/host/secrets/private_text.h"
+#include "fixtures/host/secrets/sources.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 #include "reports/literal_text.h"

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
-#include "fixtures/user/secrets/sources.h"
+#include "fixtures/host/secrets/sources.h"
 #include "reference/client/resources.h"
 
 namespace kp::chaos::audit {

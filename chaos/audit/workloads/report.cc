@@ -11,7 +11,7 @@
 #include "chaos/audit/workloads/trial_pod.h"
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/faults/rounded_text.h"
-#include "fixtures/user/secrets/sources.h"
+#include "fixtures/host/secrets/sources.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/page.h"

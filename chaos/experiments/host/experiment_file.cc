@@ -4,9 +4,9 @@
 #include <filesystem>
 
 #include "chaos/experiments/runner/plan/experiment_library.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/secrets/sources.h"
 #include "fixtures/suggestion.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/object_rules.h"
 #include "reference/api/schema.h"

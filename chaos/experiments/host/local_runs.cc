@@ -12,8 +12,8 @@
 #include <cstring>
 #include <filesystem>
 
-#include "fixtures/user/environment/user_network.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/environment/user_network.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/base/check.h"
 
 namespace kp::cli {

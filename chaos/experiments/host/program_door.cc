@@ -1,6 +1,6 @@
 #include "chaos/experiments/host/program_door.h"
 
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/client/kubeconfig.h"
 
 namespace kp::cli {

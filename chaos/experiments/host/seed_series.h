@@ -7,7 +7,7 @@
 #include <string>
 
 #include "chaos/experiments/host/experiment_cluster.h"
-#include "fixtures/user/processes/job_pool.h"
+#include "fixtures/host/processes/job_pool.h"
 
 namespace kp::cli {
 

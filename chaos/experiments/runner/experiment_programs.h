@@ -8,7 +8,7 @@
 
 #include "chaos/experiments/runner/disruption.h"
 #include "fixtures/backends/processes/process_child.h"
-#include "fixtures/user/secrets/private_text.h"
+#include "fixtures/host/secrets/private_text.h"
 
 namespace kp::chaos {
 

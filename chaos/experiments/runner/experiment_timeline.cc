@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "fixtures/backends/awaited_call.h"
-#include "fixtures/user/secrets/sources.h"
+#include "fixtures/host/secrets/sources.h"
 
 namespace kp::chaos {
 

@@ -8,7 +8,7 @@
 
 #include "chaos/experiments/runner/faults/fault_course.h"
 #include "chaos/experiments/runner/probes/steady_state.h"
-#include "fixtures/user/secrets/private_text.h"
+#include "fixtures/host/secrets/private_text.h"
 #include "properties/history/operation.h"
 #include "reference/client/informer.h"
 #include "reports/results.h"

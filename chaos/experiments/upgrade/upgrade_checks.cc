@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "fixtures/backends/cluster/await.h"
+#include "fixtures/host/secrets/sources.h"
 #include "fixtures/install/applier.h"
-#include "fixtures/user/secrets/sources.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos {

@@ -1,6 +1,6 @@
 #include "chaos/hunt/kubernetes/budget.h"
 
-#include "fixtures/user/processes/cluster_cost.h"
+#include "fixtures/host/processes/cluster_cost.h"
 
 namespace kp::hunt {
 

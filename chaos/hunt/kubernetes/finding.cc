@@ -5,7 +5,7 @@
 
 #include "chaos/hunt/kubernetes/played_servers.h"
 #include "chaos/hunt/kubernetes/real_node.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/check.h"

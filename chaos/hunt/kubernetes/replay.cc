@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "chaos/hunt/kubernetes/triage.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 
 namespace kp::hunt {
 namespace {

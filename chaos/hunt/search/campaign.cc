@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/secrets/command_line.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/secrets/command_line.h"
 #include "reference/base/strings.h"
 #include "reports/runs/own_directory.h"
 

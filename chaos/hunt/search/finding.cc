@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "fixtures/user/secrets/command_line.h"
+#include "fixtures/host/secrets/command_line.h"
 #include "reference/base/mutant.h"
 #include "reports/replay_command.h"
 

@@ -7,9 +7,9 @@
 #include <cctype>
 #include <filesystem>
 
-#include "fixtures/user/files/original_file.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/secrets/redaction.h"
+#include "fixtures/host/files/original_file.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/secrets/redaction.h"
 #include "reference/base/strings.h"
 #include "reports/runs/earlier_run.h"
 #include "reports/runs/report_file.h"

@@ -5,7 +5,7 @@
 #include <functional>
 
 #include "conformance/guest/health/node_pods.h"
-#include "fixtures/user/secrets/sources.h"
+#include "fixtures/host/secrets/sources.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/api/views/conditions.h"
 #include "reference/base/strings.h"

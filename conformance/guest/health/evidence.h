@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "conformance/guest/health/examination.h"
-#include "fixtures/user/secrets/private_text.h"
+#include "fixtures/host/secrets/private_text.h"
 
 namespace kp::conformance::health {
 

@@ -5,12 +5,12 @@
 #include <cstdio>
 #include <utility>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/component.h"
-#include "bindings/cli/conclusion.h"
 #include "bindings/cli/conform/compare/options.h"
 #include "bindings/cli/conform/compare/releases.h"
-#include "bindings/cli/dry_run.h"
+#include "bindings/cli/invocation/component.h"
+#include "bindings/cli/invocation/conclusion.h"
+#include "bindings/cli/invocation/dry_run.h"
+#include "bindings/cli/invocation/exit_code.h"
 #include "conformance/engine/progress.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"

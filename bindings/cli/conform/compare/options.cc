@@ -4,9 +4,9 @@
 #include <optional>
 #include <utility>
 
+#include "bindings/cli/invocation/flags.h"
+#include "fixtures/host/files/bounded_read.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/options/flags.h"
-#include "fixtures/user/files/bounded_read.h"
 #include "properties/requests/fields/samples.h"
 #include "properties/requests/fields/sweep.h"
 #include "reference/api/codecs/yaml_files.h"

@@ -2,8 +2,8 @@
 
 #include <filesystem>
 
+#include "fixtures/backends/releases/stock_release.h"
 #include "fixtures/backends/start_cluster.h"
-#include "fixtures/user/releases/stock_release.h"
 
 namespace kp::cli {
 

@@ -7,8 +7,8 @@
 
 #include "chaos/audit/charts/checks/changes.h"
 #include "chaos/audit/charts/inputs/result_or.h"
+#include "fixtures/host/secrets/sources.h"
 #include "fixtures/suggestion.h"
-#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"

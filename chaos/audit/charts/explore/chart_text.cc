@@ -4,7 +4,7 @@
 
 #include "chaos/audit/charts/inputs/chart_source.h"
 #include "chaos/audit/charts/inputs/paths.h"
-#include "fixtures/user/processes/program_output.h"
+#include "fixtures/host/processes/program_output.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::charts {

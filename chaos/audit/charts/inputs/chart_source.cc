@@ -5,9 +5,9 @@
 #include <filesystem>
 
 #include "chaos/audit/charts/inputs/paths.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/secrets/sources.h"
 #include "fixtures/install/helm.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"

@@ -5,11 +5,11 @@
 
 #include "chaos/audit/charts/inputs/paths.h"
 #include "chaos/audit/charts/inputs/result_or.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/processes/program_output.h"
 #include "fixtures/install/helm.h"
 #include "fixtures/install/kustomize.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/processes/program_output.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 

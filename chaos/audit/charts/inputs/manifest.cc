@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "fixtures/host/secrets/sources.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"

@@ -5,8 +5,8 @@
 #include <filesystem>
 
 #include "chaos/audit/charts/inputs/result_or.h"
-#include "fixtures/user/files/bounded_read.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/bounded_read.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/api/codecs/input_size.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/api/codecs/yaml.h"

@@ -6,7 +6,7 @@
 
 #include "chaos/audit/charts/inputs/paths.h"
 #include "chaos/audit/charts/inputs/providers.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::charts {

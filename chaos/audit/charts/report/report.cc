@@ -4,7 +4,7 @@
 
 #include "chaos/audit/workloads/report.h"
 #include "fixtures/counted.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
 #include "reports/verdict.h"

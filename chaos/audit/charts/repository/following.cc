@@ -5,7 +5,7 @@
 
 #include "chaos/audit/charts/inputs/paths.h"
 #include "chaos/audit/charts/repository/inventory.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 
 namespace kp::chaos::charts {
 namespace {

@@ -6,8 +6,8 @@
 #include <functional>
 
 #include "chaos/audit/charts/inputs/paths.h"
+#include "fixtures/host/files/whole_file.h"
 #include "fixtures/install/helm.h"
-#include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 

@@ -4,8 +4,8 @@
 
 #include "chaos/audit/charts/inputs/kustomization.h"
 #include "chaos/audit/charts/inputs/paths.h"
+#include "fixtures/host/files/whole_file.h"
 #include "fixtures/install/kustomize.h"
-#include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::charts {

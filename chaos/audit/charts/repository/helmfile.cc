@@ -6,9 +6,9 @@
 
 #include "chaos/audit/charts/inputs/paths.h"
 #include "chaos/audit/charts/repository/declared.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/processes/program_output.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/processes/program_output.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 

@@ -7,10 +7,10 @@
 
 #include "chaos/audit/charts/inputs/chart_source.h"
 #include "chaos/audit/charts/inputs/paths.h"
+#include "fixtures/host/files/whole_file.h"
 #include "fixtures/install/helm.h"
 #include "fixtures/install/kustomize.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/user/files/whole_file.h"
 #include "reference/base/wildcards.h"
 
 namespace kp::chaos::charts {

@@ -6,8 +6,8 @@
 
 #include "chaos/audit/charts/inputs/paths.h"
 #include "chaos/audit/charts/inputs/stand_ins.h"
+#include "fixtures/host/files/whole_file.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/user/files/whole_file.h"
 #include "reference/api/schema.h"
 
 namespace kp::chaos::charts {

@@ -7,10 +7,10 @@
 #include "chaos/audit/charts/repository/following.h"
 #include "chaos/audit/charts/repository/guesses.h"
 #include "chaos/audit/charts/repository/input_errors.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/secrets/sources.h"
 #include "fixtures/install/kustomize.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 

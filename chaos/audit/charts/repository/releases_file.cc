@@ -3,8 +3,8 @@
 
 #include "chaos/audit/charts/inputs/paths.h"
 #include "chaos/audit/charts/repository/declared.h"
+#include "fixtures/host/files/whole_file.h"
 #include "fixtures/suggestion.h"
-#include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 

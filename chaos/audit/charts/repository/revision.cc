@@ -5,8 +5,8 @@
 
 #include "chaos/audit/charts/inputs/paths.h"
 #include "chaos/audit/charts/inputs/result_or.h"
-#include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/processes/program_output.h"
+#include "fixtures/host/files/whole_file.h"
+#include "fixtures/host/processes/program_output.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::charts {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "chaos/experiments/runner/traffic/generator_settings.h"
-#include "fixtures/user/secrets/redaction.h"
+#include "fixtures/host/secrets/redaction.h"
 #include "reference/runtime/env.h"
 #include "reference/transport/secure.h"
 

@@ -6,7 +6,7 @@
 #include "chaos/agent/host/node_load.h"
 #include "chaos/experiments/host/generator/steady_load.h"
 #include "chaos/experiments/runner/traffic/traffic_log.h"
-#include "fixtures/user/secrets/sources.h"
+#include "fixtures/host/secrets/sources.h"
 #include "reference/base/network_error.h"
 #include "reference/base/strings.h"
 #include "reference/transport/handshake.h"

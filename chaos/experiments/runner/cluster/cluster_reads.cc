@@ -1,7 +1,7 @@
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 
 #include "chaos/agent/orders.h"
-#include "fixtures/user/secrets/sources.h"
+#include "fixtures/host/secrets/sources.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"

@@ -10,8 +10,8 @@
 #include "fixtures/backends/awaited_call.h"
 #include "fixtures/backends/cluster/await.h"
 #include "fixtures/backends/cluster/run_lease.h"
+#include "fixtures/host/secrets/sources.h"
 #include "fixtures/install/applier.h"
-#include "fixtures/user/secrets/sources.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/client/resources.h"
 

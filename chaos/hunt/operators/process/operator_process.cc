@@ -15,7 +15,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "fixtures/user/secrets/sources.h"
+#include "fixtures/host/secrets/sources.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 

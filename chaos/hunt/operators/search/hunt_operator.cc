@@ -8,7 +8,7 @@
 #include "chaos/hunt/operators/search/fault_choice.h"
 #include "chaos/hunt/operators/search/fault_trial.h"
 #include "chaos/hunt/operators/search/life_cycle.h"
-#include "fixtures/user/processes/job_pool.h"
+#include "fixtures/host/processes/job_pool.h"
 #include "reference/base/random.h"
 #include "reference/base/strings.h"
 

@@ -2,8 +2,8 @@
 
 #include "chaos/hunt/operators/process/confinement.h"
 #include "chaos/hunt/search/time_budget.h"
+#include "fixtures/host/processes/job_pool.h"
 #include "fixtures/injection/network/network_namespace.h"
-#include "fixtures/user/processes/job_pool.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 

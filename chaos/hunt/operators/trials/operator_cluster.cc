@@ -4,7 +4,7 @@
 
 #include "chaos/hunt/operators/shipped/installation.h"
 #include "fixtures/backends/cluster/await.h"
-#include "fixtures/user/secrets/command_line.h"
+#include "fixtures/host/secrets/command_line.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::operators {

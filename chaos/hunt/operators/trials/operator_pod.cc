@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "chaos/hunt/operators/shipped/container_setup.h"
-#include "fixtures/user/files/whole_file.h"
+#include "fixtures/host/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 

@@ -8,8 +8,8 @@
 
 #include "chaos/hunt/operators/shipped/installation.h"
 #include "chaos/hunt/operators/trials/mirror.h"
+#include "fixtures/host/files/whole_file.h"
 #include "fixtures/install/manifests.h"
-#include "fixtures/user/files/whole_file.h"
 #include "properties/requests/fields/field_changes.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/quantity.h"
