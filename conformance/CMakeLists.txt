@@ -20,9 +20,9 @@ kp_folder(conformance/behaviours SPEED COLD WHOLE TEST_DEPENDS conformance/prope
 kp_embed(conformance/behaviours kp::conformance EmbeddedManifests fixtures/manifests/roadmap/*.yaml
          fixtures/manifests/roadmap/*/*.yaml)
 kp_folder(conformance/engine SPEED COLD TEST_DEPENDS conformance/behaviours)
-kp_embed(conformance/engine kp::cli EmbeddedUncited conformance/uncited.yaml)
-kp_embed(conformance/engine kp::cli EmbeddedConfirmations conformance/releases/confirmed.txt)
-kp_embed(conformance/engine kp::cli EmbeddedQuickSelection conformance/releases/quick.txt)
+kp_embed(conformance/engine kp::conformance EmbeddedUncited conformance/uncited.yaml)
+kp_embed(conformance/engine kp::conformance EmbeddedConfirmations conformance/releases/confirmed.txt)
+kp_embed(conformance/engine kp::conformance EmbeddedQuickSelection conformance/releases/quick.txt)
 
 kp_script_test(conformance/releases releases/matrix_test.py ARGUMENTS)
 kp_script_test(conformance/company releases/company_test.py ARGUMENTS --kubeproof ${KP_PROGRAM} Rules Network)

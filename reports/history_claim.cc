@@ -4,7 +4,7 @@
 #include "reference/base/strings.h"
 #include "reports/verdict.h"
 
-namespace kp::cli {
+namespace kp::reports {
 namespace {
 
 std::string WithFirstLine(const std::string& clause, std::string_view explanation) {
@@ -36,8 +36,8 @@ bool ShowsNothing(const checkers::Verdict& verdict) {
   return verdict.valid == checkers::Valid::kUnknown && verdict.explanation.find(verdict.lacking) != std::string::npos;
 }
 
-reports::Claim HistoryClaim(const history::Recording& recording, const checkers::Verdict& verdict) {
-  reports::Claim claim("the history is valid");
+Claim HistoryClaim(const history::Recording& recording, const checkers::Verdict& verdict) {
+  Claim claim("the history is valid");
   if (verdict.valid == checkers::Valid::kFalse) {
     return claim.Needs("history was checked", {.count = 1}).Refute(DescribeInvalid(DecisiveExplanation(verdict)));
   }
@@ -50,23 +50,22 @@ reports::Claim HistoryClaim(const history::Recording& recording, const checkers:
   return claim;
 }
 
-reports::Judgement JudgementOf(const std::string& name, const reports::Claim& claim) {
-  const reports::Verdict verdict = reports::Decide(claim);
+Judgement JudgementOf(const std::string& name, const Claim& claim) {
+  const Verdict verdict = Decide(claim);
   const bool is_known = verdict.passed() || verdict.failed();
   return {.checker = name,
           .valid = is_known ? std::optional(verdict.passed()) : std::nullopt,
           .words = Join(verdict.reasons(), "\n") + "\n"};
 }
 
-std::vector<reports::Judgement> JudgementsOf(const std::string& checker, const checkers::Verdict& verdict,
-                                             const reports::Claim& claim) {
-  std::vector<reports::Judgement> judgements = {reports::JudgementOf(checker, verdict)};
-  reports::Judgement whole = JudgementOf(claim.refutations.empty() ? "evidence" : "recovery", claim);
+std::vector<Judgement> JudgementsOf(const std::string& checker, const checkers::Verdict& verdict, const Claim& claim) {
+  std::vector<Judgement> judgements = {reports::JudgementOf(checker, verdict)};
+  Judgement whole = JudgementOf(claim.refutations.empty() ? "evidence" : "recovery", claim);
   if (whole.valid != judgements[0].valid) judgements.push_back(std::move(whole));
   return judgements;
 }
 
-void AddOnlyResult(reports::RunRecord& run, reports::TestResult result, reports::Claim claim, std::string_view rule) {
+void AddOnlyResult(RunRecord& run, TestResult result, Claim claim, std::string_view rule) {
   for (const std::string& refutation : claim.refutations) {
     if (rule.empty()) break;
     run.findings.push_back({.rule = std::string(rule),
@@ -77,9 +76,9 @@ void AddOnlyResult(reports::RunRecord& run, reports::TestResult result, reports:
   }
   if (!result.backend.empty()) run.backends = {result.backend};
   run.seed = result.seed;
-  reports::Settle(result, claim);
+  Settle(result, claim);
   run.results.push_back(std::move(result));
   run.claim = std::move(claim);
 }
 
-}  // namespace kp::cli
+}  // namespace kp::reports

@@ -11,16 +11,15 @@
 #include "reports/results.h"
 #include "reports/run_files.h"
 
-namespace kp::cli {
+namespace kp::reports {
 
 // Faults without an effect are limits of the claim, because the history is valid whatever they did.
-reports::Claim HistoryClaim(const history::Recording& recording, const checkers::Verdict& verdict);
+Claim HistoryClaim(const history::Recording& recording, const checkers::Verdict& verdict);
 
-reports::Judgement JudgementOf(const std::string& name, const reports::Claim& claim);
+Judgement JudgementOf(const std::string& name, const Claim& claim);
 // The entries of verdicts.json and of the page: that of the checker, and a second one if the claim is decided
 // otherwise.
-std::vector<reports::Judgement> JudgementsOf(const std::string& checker, const checkers::Verdict& verdict,
-                                             const reports::Claim& claim);
+std::vector<Judgement> JudgementsOf(const std::string& checker, const checkers::Verdict& verdict, const Claim& claim);
 
 // Whether the result is unknown only because the checkers had nothing to judge.
 bool ShowsNothing(const checkers::Verdict& verdict);
@@ -33,7 +32,6 @@ std::string DescribeInvalid(std::string_view explanation);
 std::string DescribeUnknown(std::string_view explanation);
 
 // Sets the claim of a run, and adds the one result that it decides. With a rule, each refutation becomes a finding.
-void AddOnlyResult(reports::RunRecord& run, reports::TestResult result, reports::Claim claim,
-                   std::string_view rule = "");
+void AddOnlyResult(RunRecord& run, TestResult result, Claim claim, std::string_view rule = "");
 
-}  // namespace kp::cli
+}  // namespace kp::reports

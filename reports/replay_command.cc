@@ -65,7 +65,7 @@ std::string ReplayCommand(const std::vector<std::string>& arguments, uint64_t se
   }
   words.insert(words.end(), {"--seed", std::to_string(seed)});
   words.insert(words.end(), arguments.begin() + static_cast<ptrdiff_t>(own), arguments.end());
-  return ShellLine(cli::PublicArguments(words));
+  return ShellLine(fixtures::PublicArguments(words));
 }
 
 std::optional<std::vector<std::string>> ReplayWords(std::string_view line) {

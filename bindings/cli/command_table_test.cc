@@ -120,7 +120,7 @@ TEST(CommandTable, HasNoFlagWhoseValuesOrCommandAReportWouldPublish) {
       const bool is_private = (flag.value.contains("=VALUE") && !flag.name.ends_with("-labels")) ||
                               flag.value == "COMMAND" || flag.value.starts_with("FLAG");
       if (!command.judges || !is_private) continue;
-      EXPECT_FALSE(ArgumentsWithoutValues({"--" + flag.name, "a=b c"}).back().contains('b')) << flag.name;
+      EXPECT_FALSE(fixtures::ArgumentsWithoutValues({"--" + flag.name, "a=b c"}).back().contains('b')) << flag.name;
     }
   }
 }

@@ -47,7 +47,7 @@ int NoSuchCommand(std::string_view name) {
   if (name == "test")
     return UsageError("this binary has no command \"test\"; in a clone of the repository, run ./kubeproof test");
   if (!name.starts_with('-')) return UsageError(UnknownCommand("", name));
-  const std::string closest = ClosestName(name, {"--help", "--mutant", "--version"});
+  const std::string closest = fixtures::ClosestName(name, {"--help", "--mutant", "--version"});
   return UsageError(
       "unknown flag " + std::string(name) +
       (closest.empty() ? "; flags come after the command, see kubeproof --help" : "; did you mean " + closest + "?"));
@@ -99,14 +99,14 @@ int RunNamed(std::string_view name, int argc, char** argv, const CommandRow* jud
   const bool is_filtered = JudgesForeignInput(name);
   const std::vector<std::string> given(argv, argv + argc);
   const Result<std::vector<std::string>> restored =
-      is_filtered || judging != nullptr ? RestoredArguments(given) : given;
+      is_filtered || judging != nullptr ? fixtures::RestoredArguments(given) : given;
   std::vector<std::string> words = restored.ok() ? *restored : given;
   std::vector<char*> pointers = PointersTo(words);
   if (words != given) argv = pointers.data();
-  SetOwnCommand(words);
+  reports::SetOwnCommand(words);
   if (is_filtered) {
-    HideValuesOfArguments(words);
-    FilterStandardStreams();
+    fixtures::HideValuesOfArguments(words);
+    fixtures::FilterStandardStreams();
   }
   const auto run = [&] {
     if (!restored.ok()) return Complain(name, reports::Printable(restored.status().message()), kUsage);

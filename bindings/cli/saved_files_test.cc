@@ -23,7 +23,7 @@ std::string InUtf16(const std::string& text) {
 
 // Exit code and output of `kubeproof WORDS...`, with a file of this content in place of "FILE".
 std::string Answer(std::vector<std::string> words, const std::string& content) {
-  const TestFile file("file", content);
+  const fixtures::TestFile file("file", content);
   words.insert(words.begin(), "kubeproof");
   std::vector<char*> argv;
   for (std::string& word : words) {

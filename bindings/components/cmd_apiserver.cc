@@ -195,7 +195,7 @@ int RunApiserver(int argc, char** argv) {
     return Complain("tool component apiserver", "--cert-dir: " + made.message(), kEnvironment);
   }
   if (!line.tokens.issuer_url.empty() || !line.tokens.config.empty()) {
-    const Result<std::string> known = runtime::ReadFileOrFolder(env.disk(), Authorities(env.disk()));
+    const Result<std::string> known = runtime::ReadFileOrFolder(env.disk(), fixtures::Authorities(env.disk()));
     if (known.ok()) line.tokens.authorities = *known;
   }
   Result<apiserver::ServerOptions> options = apiserver::ReadOptions(line, env.disk());

@@ -28,7 +28,7 @@ int RunBgpSpeaker(int argc, char** argv) {
   Result<std::vector<bgp::SessionOptions>> sessions = bgp.Sessions();
   if (!sessions.ok()) return Complain(kSubcommand, sessions.status().message(), kUsage);
   return RunComponent(kSubcommand, process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-    const auto client = ReadKubeconfig(env.disk(), kubeconfig);
+    const auto client = fixtures::ReadKubeconfig(env.disk(), kubeconfig);
     if (!client.ok()) return client.status();
     for (bgp::SessionOptions& session : *sessions) {
       session.inside = [&env, network](const std::function<void()>& open) {

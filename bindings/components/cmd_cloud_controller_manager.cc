@@ -69,7 +69,7 @@ int RunCloudControllerManager(int argc, char** argv) {
   if (Status status = cloud.Read(options.cloud); !status.ok()) return Complain(kName, status.message(), kUsage);
   if (!controllers.empty()) options.controllers = controllers;
   return RunComponent(kName, process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-    auto client = ReadKubeconfig(env.disk(), kubeconfig);
+    auto client = fixtures::ReadKubeconfig(env.disk(), kubeconfig);
     if (!client.ok()) return client.status();
     options.client = *client;
     auto local = controllers::LocalCloud::Open(env, cloud.config);

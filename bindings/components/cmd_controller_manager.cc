@@ -105,7 +105,7 @@ int RunControllerManager(int argc, char** argv) {
   }
   if (!controllers.empty()) options.controllers = controllers;
   return RunComponent(kName, process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-    auto client = ReadKubeconfig(env.disk(), kubeconfig);
+    auto client = fixtures::ReadKubeconfig(env.disk(), kubeconfig);
     if (!client.ok()) return client.status();
     if (!root_ca_file.empty()) {
       auto ca = api::PemText(env.disk().ReadAll(root_ca_file), root_ca_file);
@@ -121,7 +121,7 @@ int RunControllerManager(int argc, char** argv) {
     if (!certificates.ok()) return certificates.status();
     options.certificates = *certificates;
     options.client = *client;
-    options.time_zone = LocalTimeZone();
+    options.time_zone = fixtures::LocalTimeZone();
     if (options.identity.empty()) options.identity = process.name + "_" + env.random().Fork("identity").Uuid();
     const auto port = secure_port.Read(env);
     if (!port.ok()) return port.status();

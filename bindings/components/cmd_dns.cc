@@ -39,13 +39,13 @@ struct Component : runtime::Actor {
 };
 
 Result<std::unique_ptr<runtime::Actor>> Start(runtime::posix::PosixEnv& env, const DnsFlags& flags) {
-  auto client = ReadKubeconfig(env.disk(), flags.kubeconfig);
+  auto client = fixtures::ReadKubeconfig(env.disk(), flags.kubeconfig);
   if (!client.ok()) return client.status();
   dns::ServerOptions options;
   options.client = *client;
   options.domain = flags.domain;
   options.resolvers = flags.forward;
-  options.on_forwarded = FirewallFeed(env, flags.network);
+  options.on_forwarded = fixtures::FirewallFeed(env, flags.network);
   if (options.resolvers.empty() && !flags.resolv_conf.empty()) {
     // A host without the file has no resolvers: other names are refused.
     const auto text = env.disk().ReadAll(flags.resolv_conf);

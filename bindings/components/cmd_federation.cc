@@ -12,8 +12,8 @@ Status ReadMembers(runtime::Disk& disk, const std::string& kubeconfig, const std
   for (const std::string& member : members) {
     const size_t equals = member.find('=');
     const std::string name = member.substr(0, equals);
-    const auto client = equals == std::string::npos ? ReadKubeconfig(disk, kubeconfig, name)
-                                                    : ReadKubeconfig(disk, member.substr(equals + 1));
+    const auto client = equals == std::string::npos ? fixtures::ReadKubeconfig(disk, kubeconfig, name)
+                                                    : fixtures::ReadKubeconfig(disk, member.substr(equals + 1));
     if (!client.ok()) return {Code::kInvalidArgument, "--member " + name + ": " + client.status().message()};
     if (name.empty() || !options.members.emplace(name, *client).second) {
       return {Code::kInvalidArgument, "--member " + member + ": each member needs a unique name"};
@@ -44,7 +44,7 @@ int RunFederation(int argc, char** argv) {
   if (!sync_period.ok()) return Complain(kCommand, "--sync-period: " + sync_period.status().message(), kUsage);
   if (*sync_period <= Duration(0)) return Complain(kCommand, "--sync-period must be greater than 0", kUsage);
   return RunComponent(kCommand, process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-    const auto hub = ReadKubeconfig(env.disk(), kubeconfig, context);
+    const auto hub = fixtures::ReadKubeconfig(env.disk(), kubeconfig, context);
     if (!hub.ok()) return hub.status();
     federation::FederationOptions options{.hub = *hub, .members = {}, .sync_period = *sync_period};
     if (Status read = ReadMembers(env.disk(), kubeconfig, members, options); !read.ok()) return read;

@@ -72,7 +72,7 @@ struct IngressFlags {
 struct IngressComponent : runtime::Actor {
   std::unique_ptr<client::KubeClient> client;
   std::unique_ptr<ingress::Proxy> proxy;  // or
-  std::unique_ptr<ProxyProcesses> processes;
+  std::unique_ptr<fixtures::ProxyProcesses> processes;
   std::unique_ptr<ingress::Controller> controller;
   std::unique_ptr<ingress::gateway::Controller> gateways;
 };
@@ -132,7 +132,7 @@ ingress::gateway::ControllerOptions GatewayOptions(runtime::Env& env, const Ingr
 }
 
 Result<std::unique_ptr<runtime::Actor>> StartIngressComponent(runtime::Env& env, const IngressFlags& flags) {
-  const auto kubeconfig = ReadKubeconfig(env.disk(), flags.kubeconfig);
+  const auto kubeconfig = fixtures::ReadKubeconfig(env.disk(), flags.kubeconfig);
   if (!kubeconfig.ok()) return kubeconfig.status();
   auto client = client::KubeClient::Create(env, *kubeconfig);
   if (!client.ok()) return client.status();
@@ -143,8 +143,8 @@ Result<std::unique_ptr<runtime::Actor>> StartIngressComponent(runtime::Env& env,
   if (flags.proxy != "bundled") {
     const ingress::ExternalProxy& external = flags.proxy == "nginx" ? ingress::kNginx : ingress::kHaproxy;
     const auto at = [&flags](int port) { return flags.local.ip + ":" + std::to_string(port); };
-    auto processes =
-        ProxyProcesses::Create(env, external, {at(flags.local.http_port), at(flags.local.https_port), flags.network});
+    auto processes = fixtures::ProxyProcesses::Create(
+        env, external, {at(flags.local.http_port), at(flags.local.https_port), flags.network});
     if (!processes.ok()) return processes.status();
     component->processes = std::move(*processes);
     options.name = external.controller;

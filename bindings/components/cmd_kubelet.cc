@@ -145,7 +145,7 @@ struct RuntimeFlags {
     process.folder = "/var/lib/kubeproof/kubelet";
     process.program = "/proc/self/exe";
     process.host_folders = containers::kHostFolders;
-    process.pull_environment = NetworkVariables();
+    process.pull_environment = fixtures::NetworkVariables();
     flags.Text("runtime", &kind);
     flags.Text("container-runtime-endpoint", &endpoint);
     flags.Text("root-dir", &process.folder);
@@ -215,7 +215,7 @@ struct RuntimeFlags {
       return std::unique_ptr<kubelet::ContainerRuntime>(std::move(*made));
     }
     if (kind == "simulated") {
-      auto network = network_kubeconfig.empty() ? client : ReadKubeconfig(env.disk(), network_kubeconfig);
+      auto network = network_kubeconfig.empty() ? client : fixtures::ReadKubeconfig(env.disk(), network_kubeconfig);
       if (!network.ok()) return network.status();
       return std::unique_ptr<kubelet::ContainerRuntime>(std::make_unique<kubelet::SimRuntime>(
           env, node_ip, fixtures::MakeServiceBrowser(env, *network, node, NodeIpsOf(described)), described.second_ip));
@@ -223,7 +223,7 @@ struct RuntimeFlags {
     if (kind != "process") return Status(Code::kInvalidArgument, "--runtime must be process or simulated");
     process.node_ip = node_ip;
     if (network_attachments) {
-      const auto options = ReadKubeconfig(env.disk(), network_kubeconfig);
+      const auto options = fixtures::ReadKubeconfig(env.disk(), network_kubeconfig);
       if (!options.ok()) return options.status();
       auto reader = client::KubeClient::Create(env, *options);
       if (!reader.ok()) return reader.status();
@@ -241,7 +241,7 @@ Status TakeConfigFile(const std::string& path, Flags& flags) {
   const auto wrong = [&path](const Status& why) {
     return Status(Code::kInvalidArgument, "--config " + path + ": " + why.message());
   };
-  const auto text = ReadText(path);
+  const auto text = fixtures::ReadText(path);
   if (!text.ok()) return {Code::kInvalidArgument, "--config: " + text.status().message()};
   const auto config = ParseKubeletConfig(*text, std::filesystem::absolute(path).parent_path());
   if (!config.ok()) return wrong(config.status());

@@ -30,7 +30,7 @@ int RunLoadBalancer(int argc, char** argv) {
   TakeAllDescriptors();
   return RunComponent(kSubcommand, process,
                       [&, pool = *pool](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-                        const auto client = ReadKubeconfig(env.disk(), kubeconfig);
+                        const auto client = fixtures::ReadKubeconfig(env.disk(), kubeconfig);
                         if (!client.ok()) return client.status();
                         auto gateway = balancer::MakeKernelGateway(network);
                         if (!gateway.ok())

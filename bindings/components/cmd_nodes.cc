@@ -42,7 +42,7 @@ int RunNodes(int argc, char** argv) {
   TakeAllDescriptors();  // each node has a port of its own
   return RunComponent(
       "tool component nodes", process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-        auto client = ReadKubeconfig(env.disk(), kubeconfig);
+        auto client = fixtures::ReadKubeconfig(env.disk(), kubeconfig);
         if (!client.ok()) return client.status();
         options.client = *client;
         const Status read = server.Read(env, "nodes", options.server);

@@ -60,7 +60,7 @@ class Printer : public proxy::Backend {
 
 int Print(const CommandLine& line, const ProcessFlags& process) {
   runtime::posix::PosixEnv env(PosixOptionsOf(process));
-  const auto client = ReadKubeconfig(env.disk(), line.kubeconfig);
+  const auto client = fixtures::ReadKubeconfig(env.disk(), line.kubeconfig);
   if (!client.ok()) return Complain("tool component proxy", client.status().message(), kUsage);
   std::optional<std::string> text;
   const auto proxy = line.proxy.MakeWith(env, *client, line.node, line.node_ip, std::make_unique<Printer>(line, text));
@@ -101,7 +101,7 @@ int RunProxy(int argc, char** argv) {
   if (line.print) return Print(line, process);
   return RunComponent(
       "tool component proxy", process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-        auto client = ReadKubeconfig(env.disk(), line.kubeconfig);
+        auto client = fixtures::ReadKubeconfig(env.disk(), line.kubeconfig);
         if (!client.ok()) return client.status();
         std::string address = line.proxy.metrics_address;
         if (address == kUsualMetricsAddress) address = UsualAddressIfFree(env, address);

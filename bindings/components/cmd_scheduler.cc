@@ -53,7 +53,7 @@ int RunScheduler(int argc, char** argv) {
   if (kubeconfig.empty()) return Complain("tool component scheduler", "--kubeconfig is required", kUsage);
   return RunComponent("tool component scheduler", process,
                       [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-                        auto client = ReadKubeconfig(env.disk(), kubeconfig);
+                        auto client = fixtures::ReadKubeconfig(env.disk(), kubeconfig);
                         if (!client.ok()) return client.status();
                         options.client = *client;
                         if (options.identity.empty())

@@ -22,7 +22,7 @@ int RunStateMetrics(int argc, char** argv) {
   if (kubeconfig.empty()) return Complain(kCommand, "--kubeconfig is required", kUsage);
   if (port < 1 || port > 65535) return Complain(kCommand, "--port: expected 1 to 65535", kUsage);
   return RunComponent(kCommand, process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-    const auto client = ReadKubeconfig(env.disk(), kubeconfig);
+    const auto client = fixtures::ReadKubeconfig(env.disk(), kubeconfig);
     if (!client.ok()) return client.status();
     return metrics::WithPort(env, {host + ":" + std::to_string(port)}, metrics::ObjectStates::Create(env, *client));
   });

@@ -17,7 +17,7 @@ using api::Value;
 // Nothing when the file is missing, or its certificate is, or has expired.
 std::optional<client::KubeClientOptions> ReadValid(runtime::Env& env, const std::string& path) {
   if (!env.disk().Exists(path)) return std::nullopt;
-  auto client = ReadKubeconfig(env.disk(), path);
+  auto client = fixtures::ReadKubeconfig(env.disk(), path);
   if (!client.ok()) return std::nullopt;
   const Result<WallTime> expiry = wire::ExpiryOfCertificate(client->tls.certificate_pem);
   return expiry.ok() && env.Wall() <= *expiry ? std::optional(std::move(*client)) : std::nullopt;
@@ -71,7 +71,7 @@ Result<kubelet::NodeCertificateOptions> KubeletCertificateFlags::Read(runtime::E
   options.renews = rotate;
   options.serving = rotate_serving;
   if (bootstrap_kubeconfig.empty()) {
-    auto client = ReadKubeconfig(env.disk(), kubeconfig);
+    auto client = fixtures::ReadKubeconfig(env.disk(), kubeconfig);
     if (!client.ok()) return client.status();
     options.client = *client;
     return options;
@@ -80,7 +80,7 @@ Result<kubelet::NodeCertificateOptions> KubeletCertificateFlags::Read(runtime::E
     options.client = std::move(*valid);
     return options;
   }
-  auto bootstrap = ReadKubeconfig(env.disk(), bootstrap_kubeconfig);
+  auto bootstrap = fixtures::ReadKubeconfig(env.disk(), bootstrap_kubeconfig);
   if (!bootstrap.ok()) return Status(Code::kInvalidArgument, "--bootstrap-kubeconfig: " + bootstrap.status().message());
   options.client = WithoutCredentials(*bootstrap);
   options.bootstrap = *bootstrap;

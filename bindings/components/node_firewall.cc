@@ -50,7 +50,7 @@ Result<std::unique_ptr<firewall::Firewall>> MakeFirewall(runtime::Env& env, cons
     env.Log(runtime::Severity::kWarning, "firewall",
             "with --proxy-mode=" + proxy_mode + ", NetworkPolicies have no effect on connections to Services");
   }
-  auto client = ReadKubeconfig(env.disk(), kubeconfig);
+  auto client = fixtures::ReadKubeconfig(env.disk(), kubeconfig);
   if (!client.ok()) return client.status();
   return firewall::Firewall::Create(env, *client, node, std::move(filter));
 }

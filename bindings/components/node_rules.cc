@@ -6,7 +6,7 @@ namespace kp::cli {
 
 Result<kubelet::SimRules> ReadNodeRules(runtime::Disk& disk, const std::string& path) {
   if (path.empty()) return kubelet::SimRules();
-  const auto text = cli::ReadTextFrom(disk, path);
+  const auto text = fixtures::ReadTextFrom(disk, path);
   if (!text.ok()) return Status(Code::kInvalidArgument, "--rules: " + text.status().message());
   auto rules = kubelet::SimRules::Parse(*text);
   if (rules.ok()) return rules;

@@ -48,7 +48,7 @@ Result<metrics::PortOptions> SecurePortFlags::Read(runtime::Env& env) const {
        {std::tuple("authentication-kubeconfig", &authentication_, &options.authentication),
         std::tuple("authorization-kubeconfig", &authorization_, &options.authorization)}) {
     if (path->empty()) continue;
-    auto read = ReadKubeconfig(env.disk(), *path);
+    auto read = fixtures::ReadKubeconfig(env.disk(), *path);
     if (!read.ok()) return WrongFlag(flag, read.status().message());
     *client = std::move(*read);
   }

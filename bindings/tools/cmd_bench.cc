@@ -180,7 +180,7 @@ Status CompleteBenchOptions(const std::string& kubernetes, const std::vector<con
   const bool needs_all = std::ranges::count(chosen, &BenchNodes, &Bench::run) > 0;
   options.stock.components =
       needs_all ? fixtures::StockControlPlane() : fixtures::StockComponents{fixtures::StockComponent::kApiserver};
-  const Result<fixtures::StockRelease> release = FindStockRelease(kubernetes, options.stock.components);
+  const Result<fixtures::StockRelease> release = fixtures::FindStockRelease(kubernetes, options.stock.components);
   if (!release.ok()) return {release.status().code(), "--kubernetes: " + release.status().message()};
   options.stock.release = *release;
   return Status::Ok();

@@ -27,10 +27,10 @@ std::string Short(const std::vector<std::string>& ids) {
   return ids.front() + (ids.size() == 1 ? "" : " and " + std::to_string(ids.size() - 1) + " more");
 }
 
-void PrintTable(const KillMatrix& matrix) {
+void PrintTable(const conformance::KillMatrix& matrix) {
   int killed = 0;
   int faults = 0;
-  for (const MutantRow& row : matrix.rows) {
+  for (const conformance::MutantRow& row : matrix.rows) {
     killed += row.killed ? 1 : 0;
     faults += row.killed && row.faults && row.without_faults.empty() ? 1 : 0;
     std::string by = Short(row.by);
@@ -46,8 +46,8 @@ void PrintTable(const KillMatrix& matrix) {
 }
 
 // Of a whole matrix; of a part it would say nothing.
-void PrintUnproven(const KillMatrix& matrix) {
-  const std::vector<std::string> unproven = Unproven(matrix);
+void PrintUnproven(const conformance::KillMatrix& matrix) {
+  const std::vector<std::string> unproven = conformance::Unproven(matrix);
   for (const std::string& id : unproven) std::printf("unproven  %s: no mutant fails it\n", id.c_str());
   std::printf("%zu `must` behaviours are unproven\n", unproven.size());
 }
@@ -58,8 +58,8 @@ int ShowMutants(const std::vector<chaos::Mutant>& mutants) {
   return PrintDryRun("run the tests with each of these mutants", names);
 }
 
-void Judge(const KillMatrix& matrix, size_t selected, reports::RunRecord& run) {
-  for (const MutantRow& row : matrix.rows) {
+void Judge(const conformance::KillMatrix& matrix, size_t selected, reports::RunRecord& run) {
+  for (const conformance::MutantRow& row : matrix.rows) {
     reports::Claim claim("the tests detect the mutant as its entry says");
     if (!row.AsExpected()) {
       claim.Refute(!row.killed         ? "no test detected it"
@@ -73,9 +73,10 @@ void Judge(const KillMatrix& matrix, size_t selected, reports::RunRecord& run) {
   }
   run.backends = {"sim"};
   run.claim = reports::Claim("the tests detect the selected mutants");
-  run.claim.Needs("mutants were detected", {.count = std::ranges::count_if(matrix.rows, &MutantRow::killed),
-                                            .of = static_cast<int64_t>(selected),
-                                            .one = "mutant was detected"});
+  run.claim.Needs("mutants were detected",
+                  {.count = std::ranges::count_if(matrix.rows, &conformance::MutantRow::killed),
+                   .of = static_cast<int64_t>(selected),
+                   .one = "mutant was detected"});
 }
 
 #endif  // KP_NO_MUTANTS
@@ -91,7 +92,7 @@ int RunMutants(int argc, char** argv) {
   return Complain(kUsage, "this build has no mutants");
 #else
   reports::RunRecord record = BeginRun(CommandWords("tool mutants", argc, argv));
-  MutantRunOptions options;
+  conformance::MutantRunOptions options;
   std::string output;
   std::vector<std::string> names;
   Flags flags("tool mutants");
@@ -129,15 +130,15 @@ int RunMutants(int argc, char** argv) {
   }
   if (dry_run) return ShowMutants(mutants);
   const size_t selected = mutants.size();
-  MutantRun run(options, std::move(mutants));
+  conformance::MutantRun run(options, std::move(mutants));
   const Result<bool> completed = run.Run();
   if (!completed.ok()) return Complain(kUsage, completed.error().message());
   // What an interrupted run knows of a mutant is less than what the last whole one has saved.
-  if (Status status = *completed ? SaveKillMatrix(run.matrix()) : Status::Ok(); !status.ok()) {
+  if (Status status = *completed ? conformance::SaveKillMatrix(run.matrix()) : Status::Ok(); !status.ok()) {
     return Complain(kEnvironment, status.message());
   }
   if (output == "json") {
-    std::printf("%s", PrintKillMatrixJson(run.matrix()).c_str());
+    std::printf("%s", conformance::PrintKillMatrixJson(run.matrix()).c_str());
   } else {
     PrintTable(run.matrix());
     if (all && *completed) PrintUnproven(run.matrix());

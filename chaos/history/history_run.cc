@@ -12,27 +12,27 @@
 #include "reports/history_claim.h"
 #include "reports/verdict.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 namespace {
 
 // Simulated runs use all cores. They are deterministic, so the first that is not valid can be run again to be kept.
-PassedJobs RunSeedsInParallel(const HistoryOptions& options, SeedEvidence& evidence, std::FILE* out) {
-  if (!options.is_simulated() || options.seeds < 2 || Cores() == 1) return {};
+fixtures::PassedJobs RunSeedsInParallel(const HistoryOptions& options, SeedEvidence& evidence, std::FILE* out) {
+  if (!options.is_simulated() || options.seeds < 2 || fixtures::Cores() == 1) return {};
   const auto work = [&](size_t index) {
     const SeedReport report =
         RunSeed(options, {.seed = options.seed + static_cast<int>(index), .keeps_failure = false, .out = out});
     return report.is_unremarkable() ? ToLine(report) : "";
   };
-  return PrintUntilFailure(static_cast<size_t>(options.seeds), work,
-                           [&](const std::string& line) { evidence.Add(ParseSeedReport(line).value()); });
+  return fixtures::PrintUntilFailure(static_cast<size_t>(options.seeds), work,
+                                     [&](const std::string& line) { evidence.Add(ParseSeedReport(line).value()); });
 }
 
 // The child appends each of its reports to a file in memory, whose last complete line counts.
-ProcessEnd RunSeedInChild(const HistoryOptions& options, int seed, SeedEvidence& evidence, std::FILE* out) {
+fixtures::ProcessEnd RunSeedInChild(const HistoryOptions& options, int seed, SeedEvidence& evidence, std::FILE* out) {
   const containers::Fd file(memfd_create("reports", MFD_CLOEXEC));
   CHECK(file) << "cannot create a file in memory";
   const auto send = [&](const SeedReport& report) { dprintf(file.get(), "%s\n", ToLine(report).c_str()); };
-  const ProcessEnd end = InInterruptibleProcess([&] {
+  const fixtures::ProcessEnd end = fixtures::InInterruptibleProcess([&] {
     send(RunSeed(options, {.seed = seed, .out = out, .on_report = send}));
     return 0;
   });
@@ -58,13 +58,13 @@ HistoryResult ResultOf(const HistoryOptions& options, const SeedReport& last, re
   const bool is_about_one_seed = options.seeds == 1 || is_kept || !claim.refutations.empty();
   const char* const other_rule = last.recovered ? "crash" : "no-recovery";
   run.server = last.server;
-  AddOnlyResult(run,
-                {.id = "run/" + options.run.workload.name,
-                 .backend = options.backend,
-                 .seed = static_cast<uint64_t>(is_about_one_seed ? last.seed : options.seed),
-                 .message = is_invalid ? last.explanation : "",
-                 .recipe = is_about_one_seed ? recipe : ""},
-                std::move(claim), is_invalid ? "invalid-history" : other_rule);
+  reports::AddOnlyResult(run,
+                         {.id = "run/" + options.run.workload.name,
+                          .backend = options.backend,
+                          .seed = static_cast<uint64_t>(is_about_one_seed ? last.seed : options.seed),
+                          .message = is_invalid ? last.explanation : "",
+                          .recipe = is_about_one_seed ? recipe : ""},
+                         std::move(claim), is_invalid ? "invalid-history" : other_rule);
   return {.run = std::move(run),
           .directory = is_kept ? last.directory : options.directory,
           .files = {.fields = last.fields, .has_page = is_kept},
@@ -75,9 +75,9 @@ HistoryResult ResultOf(const HistoryOptions& options, const SeedReport& last, re
 
 Result<HistoryResult> RecordHistories(const HistoryOptions& options, reports::RunRecord run, std::FILE* out) {
   SeedEvidence evidence(options);
-  const PassedJobs parallel = RunSeedsInParallel(options, evidence, out);
+  const fixtures::PassedJobs parallel = RunSeedsInParallel(options, evidence, out);
   int done = static_cast<int>(parallel.count);
-  ProcessEnd end{.interrupted = parallel.interrupted && done < options.seeds};
+  fixtures::ProcessEnd end{.interrupted = parallel.interrupted && done < options.seeds};
   for (; done < options.seeds && !end.interrupted; ++done) {
     end = RunSeedInChild(options, options.seed + done, evidence, out);
     if (!end.signal.empty() || !evidence.last().is_unremarkable() || parallel.next_failed) break;
@@ -106,4 +106,4 @@ Result<HistoryResult> RecordHistories(const HistoryOptions& options, reports::Ru
   return result;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

@@ -17,11 +17,11 @@
 #include "reports/results.h"
 #include "reports/runs/run_folder.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
 struct HistoryOptions {
   // The workload, its load and its faults. The engine sets the seed.
-  chaos::RunOptions run;
+  RunOptions run;
   // The source of the faults. With the last two, each seed draws its own, and `run` has none.
   enum class Faults : unsigned char {
     kListed,          // each fault of `run` must have an effect with at least one seed
@@ -60,7 +60,7 @@ struct HistoryResult {
   reports::RunRecord run;
   // The directory in which the caller is to write that record, which may be empty, and the files that it already has.
   std::string directory;
-  OwnFiles files;
+  reports::OwnFiles files;
   // The error that kept a failed run from being saved. The failure counts nevertheless.
   Status unsaved;
 };
@@ -75,7 +75,7 @@ Result<HistoryResult> RecordHistories(const HistoryOptions& options, reports::Ru
 
 // Repeats the steps of a shrunk run in the simulator, prints them to `out`, and judges their history. The history is
 // saved in `directory`, unless that is empty. The errors are those of RecordHistories.
-Result<HistoryResult> ReplayHistory(const chaos::Replay& replay, const std::string& directory, reports::RunRecord run,
+Result<HistoryResult> ReplayHistory(const Replay& replay, const std::string& directory, reports::RunRecord run,
                                     std::FILE* out);
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

@@ -5,7 +5,7 @@
 #include "reference/base/strings.h"
 #include "reports/history_claim.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
 void SeedEvidence::Add(const SeedReport& report) {
   last_ = report;
@@ -26,10 +26,10 @@ reports::Claim SeedEvidence::ToClaim() const {
   reports::Claim claim("the histories of the workload " + options_.run.workload.name +
                        " are valid, and the cluster recovers");
   const std::string seed = options_.seeds > 1 ? "seed " + std::to_string(last_.seed) + ": " : "";
-  if (last_.valid == checkers::Valid::kFalse) claim.Refute(seed + DescribeInvalid(last_.explanation));
+  if (last_.valid == checkers::Valid::kFalse) claim.Refute(seed + reports::DescribeInvalid(last_.explanation));
   if (!last_.recovered) claim.Refute(seed + "the cluster did not recover after the last fault");
   if (last_.valid == checkers::Valid::kUnknown && (!last_.shows_nothing || valid_runs_ == 0)) {
-    claim.Doubt(seed + DescribeUnknown(last_.explanation));
+    claim.Doubt(seed + reports::DescribeUnknown(last_.explanation));
   }
   if (!claim.refutations.empty() || valid_runs_ == 0) return claim;
   claim.Needs("histories are valid", {.count = valid_runs_, .of = options_.seeds, .one = "history is valid"});
@@ -83,4 +83,4 @@ void SeedEvidence::NeedFaults(reports::Claim& claim) const {
   }
 }
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

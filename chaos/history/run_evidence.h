@@ -9,7 +9,7 @@
 #include "chaos/history/seed_report.h"
 #include "reports/claim.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
 class SeedEvidence {
  public:
@@ -33,4 +33,4 @@ class SeedEvidence {
   int runs_without_effect_ = 0;
 };
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

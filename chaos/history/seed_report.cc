@@ -2,7 +2,7 @@
 
 #include "reference/api/codecs/json.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
 std::string ToLine(const SeedReport& report) {
   api::Value effects = api::Value::EmptyObject();
@@ -55,4 +55,4 @@ std::optional<SeedReport> ParseSeedReport(std::string_view line) {
   return report;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

@@ -9,7 +9,7 @@
 #include "properties/history/activity.h"
 #include "reference/base/status.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
 struct SeedReport {
   int seed = 0;
@@ -34,4 +34,4 @@ struct SeedReport {
 std::string ToLine(const SeedReport& report);
 std::optional<SeedReport> ParseSeedReport(std::string_view line);
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

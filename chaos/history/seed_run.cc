@@ -18,7 +18,7 @@
 #include "reports/runs/report_file.h"
 #include "reports/runs/run_folder.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 namespace {
 
 fixtures::ClusterOptions ClusterOf(const HistoryOptions& options, uint64_t seed) {
@@ -37,17 +37,17 @@ fixtures::ClusterOptions ClusterOf(const HistoryOptions& options, uint64_t seed)
 }
 
 // Refuses a fault that has no target in this cluster, whichever member leads it.
-Status CheckFaultTargets(const std::vector<chaos::FaultSpec>& faults, fixtures::Cluster& cluster) {
-  if (Status able = chaos::CheckFaults(faults, cluster); !able.ok() || cluster.faults() == nullptr) return able;
-  for (const chaos::FaultSpec& fault : faults) {
+Status CheckFaultTargets(const std::vector<FaultSpec>& faults, fixtures::Cluster& cluster) {
+  if (Status able = CheckFaults(faults, cluster); !able.ok() || cluster.faults() == nullptr) return able;
+  for (const FaultSpec& fault : faults) {
     if (fault.target.empty()) continue;
-    const std::optional<fixtures::FaultKind> need = chaos::NeedOf(fault.kind);
+    const std::optional<fixtures::FaultKind> need = NeedOf(fault.kind);
     const std::vector<std::string> processes =
         need ? fixtures::TargetsOf(*cluster.faults(), *need) : cluster.faults()->Processes();
-    const std::vector<std::string> members = chaos::MembersOf(processes);
+    const std::vector<std::string> members = MembersOf(processes);
     Random random(1);
     const bool is_alone = fault.kind == fixtures::FaultKind::kMoveLeader && members.size() < 2;
-    if (!is_alone && !chaos::Resolve(fault, processes, members.empty() ? "" : members[0], random).empty()) continue;
+    if (!is_alone && !Resolve(fault, processes, members.empty() ? "" : members[0], random).empty()) continue;
     return {Code::kInvalidArgument, "--nemesis: " + fault.name() + ":" + fault.target +
                                         " has no target among the processes " + Join(processes, ", ")};
   }
@@ -55,11 +55,11 @@ Status CheckFaultTargets(const std::vector<chaos::FaultSpec>& faults, fixtures::
 }
 
 // A fault that ends a process has had an effect, even if the process lost no data.
-api::Value EffectsOf(const chaos::RunResult& result, const std::vector<chaos::FaultSpec>& faults) {
+api::Value EffectsOf(const RunResult& result, const std::vector<FaultSpec>& faults) {
   api::Value effects = api::Value::EmptyObject();
-  for (const chaos::FaultSpec& fault : faults) {
+  for (const FaultSpec& fault : faults) {
     const auto found = result.faults.find(fault.name());
-    const chaos::Tally tally = found == result.faults.end() ? chaos::Tally() : found->second;
+    const Tally tally = found == result.faults.end() ? Tally() : found->second;
     const bool ends = InfoOf(fault.kind, fixtures::Scope::kProcess).Has(fixtures::kEnds);
     effects = effects.With(fault.name(), ends ? tally.begun : tally.bit);
   }
@@ -67,16 +67,16 @@ api::Value EffectsOf(const chaos::RunResult& result, const std::vector<chaos::Fa
 }
 
 // Prints and writes the smallest run that fails in the same way. Returns false if there is none.
-Result<bool> ShrinkInto(const std::string& path, int members, const chaos::RunOptions& options,
-                        const chaos::RunResult& result, std::FILE* out) {
-  const chaos::Replay replay{.workload = options.workload.name,
-                             .mutant = ActiveMutant(),
-                             .seed = options.seed,
-                             .members = members,
-                             .clients = options.clients,
-                             .steps = chaos::StepsOf(result.events, options.clients)};
+Result<bool> ShrinkInto(const std::string& path, int members, const RunOptions& options, const RunResult& result,
+                        std::FILE* out) {
+  const Replay replay{.workload = options.workload.name,
+                      .mutant = ActiveMutant(),
+                      .seed = options.seed,
+                      .members = members,
+                      .clients = options.clients,
+                      .steps = StepsOf(result.events, options.clients)};
   const auto fails = [&](const std::vector<history::Event>& events) {
-    const auto verdict = chaos::Judge(events, options.workload.checkers, chaos::Depth::kVerdict);
+    const auto verdict = Judge(events, options.workload.checkers, Depth::kVerdict);
     return verdict.ok() && verdict->valid == checkers::Valid::kFalse;
   };
   const auto small = chaos::Shrink(replay, {.fails = fails});
@@ -85,8 +85,8 @@ Result<bool> ShrinkInto(const std::string& path, int members, const chaos::RunOp
     return false;
   }
   std::fprintf(out, "the same failure with %zu steps and %d members:\n%s", small->steps.size(), small->members,
-               chaos::Transcript(small->seen).c_str());
-  if (Status written = WriteReportFile(path, chaos::ToText(*small)); !written.ok()) return written;
+               Transcript(small->seen).c_str());
+  if (Status written = reports::WriteReportFile(path, ToText(*small)); !written.ok()) return written;
   return true;
 }
 
@@ -109,7 +109,7 @@ class SeedRun {
     if (draws_faults()) DrawFaults(**cluster);
     std::optional<workloads::FreshKeySpace> key_space;
     if (history_.store) key_space.emplace(**cluster);
-    Result<chaos::RunResult> result = chaos::Run(**cluster, options_);
+    Result<RunResult> result = chaos::Run(**cluster, options_);
     if (!result.ok()) return Failed(Code::kInvalidArgument, result.status());
     result_ = *std::move(result);
     Record((*cluster)->ServerIdentity());
@@ -128,7 +128,7 @@ class SeedRun {
 
   void DrawFaults(fixtures::Cluster& cluster) {
     options_.faults = chaos::DrawFaults(cluster, options_.seed);
-    for (const chaos::FaultSpec& fault : options_.faults) nemesis_ += (nemesis_.empty() ? "" : ",") + fault.ToString();
+    for (const FaultSpec& fault : options_.faults) nemesis_ += (nemesis_.empty() ? "" : ",") + fault.ToString();
     std::fprintf(seed_.out, "seed %d: --nemesis %s\n", seed_.seed, nemesis_.c_str());
     std::fflush(seed_.out);  // the run may crash
   }
@@ -160,12 +160,12 @@ class SeedRun {
     const Status recorded = history_.seeds == 1 ? Write({}) : Status();
     seed_.on_report(report_);
     PrintCounts();
-    const Result<checkers::Verdict> judged = chaos::Judge(result_.events, options_.workload.checkers);
+    const Result<checkers::Verdict> judged = Judge(result_.events, options_.workload.checkers);
     const checkers::Verdict verdict = VerdictOrUnknown(judged);
     report_.valid = verdict.valid;
-    report_.shows_nothing = judged.ok() && ShowsNothing(verdict);
+    report_.shows_nothing = judged.ok() && reports::ShowsNothing(verdict);
     report_.observations = verdict.observations;
-    report_.explanation = DecisiveExplanation(verdict);
+    report_.explanation = reports::DecisiveExplanation(verdict);
     seed_.on_report(report_);
     if (history_.seeds > 1 && (report_.is_unremarkable() || !seed_.keeps_failure)) return {};
     PrintValidity(verdict, seed_.out);
@@ -198,7 +198,7 @@ class SeedRun {
       std::fprintf(seed_.out, "%s: %d time%s, %d with an effect\n", name.c_str(), tally.begun,
                    tally.begun == 1 ? "" : "s", tally.bit);
     }
-    for (const chaos::FaultSpec& fault : options_.faults) {
+    for (const FaultSpec& fault : options_.faults) {
       if (result_.faults.contains(fault.name())) continue;
       const std::string& reason = activity.reasons.at(fault.name());
       const std::string why = reason == history::kNeverInjected
@@ -238,25 +238,25 @@ class SeedRun {
     SeedEvidence evidence(history_);
     evidence.Add(report_);
     report_.fields = api::ToJson(FieldsOf(verdict));
-    const Status written = Write(JudgementsOf(options_.workload.name, verdict, evidence.ToClaim()));
+    const Status written = Write(reports::JudgementsOf(options_.workload.name, verdict, evidence.ToClaim()));
     seed_.on_report(report_);
     return written;
   }
 
   Status Write(const std::vector<reports::Judgement>& judgements) {
     if (report_.directory.empty()) {
-      const auto made = MakeRunFolder(history_.directory, runtime::posix::PosixEnv({.name = "run"}).Wall());
+      const auto made = reports::MakeRunFolder(history_.directory, runtime::posix::PosixEnv({.name = "run"}).Wall());
       if (!made.ok()) return made.error();
       report_.directory = *made;
     }
-    return WriteRecordedRun(report_.directory, recording_, judgements);
+    return reports::WriteRecordedRun(report_.directory, recording_, judgements);
   }
 
   const HistoryOptions& history_;
   const SeedRunOptions& seed_;
-  chaos::RunOptions options_;
+  RunOptions options_;
   std::string nemesis_;  // the faults of this seed, as --nemesis takes them
-  chaos::RunResult result_;
+  RunResult result_;
   history::Recording recording_;
   SeedReport report_;
 };
@@ -274,4 +274,4 @@ void PrintValidity(const checkers::Verdict& verdict, std::FILE* out) {
                std::string(checkers::ValidName(verdict.valid)).c_str());
 }
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

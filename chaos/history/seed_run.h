@@ -7,7 +7,7 @@
 #include "chaos/history/history_run.h"
 #include "chaos/history/seed_report.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
 struct SeedRunOptions {
   int seed = 1;
@@ -25,4 +25,4 @@ SeedReport RunSeed(const HistoryOptions& options, const SeedRunOptions& seed);
 checkers::Verdict VerdictOrUnknown(const Result<checkers::Verdict>& judged);
 void PrintValidity(const checkers::Verdict& verdict, std::FILE* out);
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

@@ -8,7 +8,7 @@
 #include "reference/client/server_place.h"
 #include "reference/transport/http.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using requests::Answer;
@@ -185,4 +185,4 @@ Result<std::unique_ptr<ApiServers>> ApiServers::Create(runtime::posix::PosixEnv&
   return std::unique_ptr<ApiServers>(new PosixApiServers(env, std::move(clients), std::move(servers)));
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

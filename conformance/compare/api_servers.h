@@ -9,7 +9,7 @@
 #include "reference/client/kube.h"
 #include "reference/runtime/posix/posix_env.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct ApiServer {
   std::string name;  // for people
@@ -23,4 +23,4 @@ class ApiServers : public requests::Servers {
   static Result<std::unique_ptr<ApiServers>> Create(runtime::posix::PosixEnv& env, requests::Both<ApiServer> servers);
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

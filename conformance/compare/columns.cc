@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 bool StartsCharacter(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80U; }
@@ -51,4 +51,4 @@ std::string InColumns(std::string_view prefix, const std::vector<Column>& column
   return out;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

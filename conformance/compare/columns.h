@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct Column {
   std::string_view text;
@@ -17,4 +17,4 @@ struct Column {
 // is one in the second half of the line. Every line begins with `prefix` and ends with a line feed.
 std::string InColumns(std::string_view prefix, const std::vector<Column>& columns);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

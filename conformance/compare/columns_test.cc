@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 TEST(InColumns, BreaksAfterSpacesAndMarks) {
@@ -22,4 +22,4 @@ TEST(InColumns, KeepsLinesAndCountsCharacters) {
 TEST(InColumns, HasALineForNothing) { EXPECT_EQ(InColumns("  ", {{"", 3}, {"", 3}}), "\n"); }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -12,7 +12,7 @@
 #include "reports/history_claim.h"
 #include "reports/verdict.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Value;
@@ -40,7 +40,7 @@ Result<std::unique_ptr<ApiServers>> ConnectBoth(runtime::posix::PosixEnv& env, c
   Both<ApiServer> servers;
   for (size_t side : {0, 1}) {
     const ComparedServer& server = wanted[side];
-    const auto log_in = [&] { return ReadKubeconfig(env.disk(), server.kubeconfig, server.context); };
+    const auto log_in = [&] { return fixtures::ReadKubeconfig(env.disk(), server.kubeconfig, server.context); };
     Result<client::KubeClientOptions> read = log_in();
     if (!read.ok()) return Status(read.status().code(), AboutFile(server.kubeconfig, read.status()));
     servers[side] = {server.name, *std::move(read), log_in};
@@ -195,12 +195,12 @@ Result<ComparisonResult> CompareServers(runtime::posix::PosixEnv& env, const Com
     return std::string(Trim(options.servers[side].name + " " + outcome->versions[side]));
   };
   run.server = name(0) + " and " + name(1);
-  AddOnlyResult(run,
-                {.id = changes_fields ? "compare/fields" : "compare/sequences",
-                 .backend = "remote",
-                 .seed = static_cast<uint64_t>(options.sequences.seed),
-                 .recipe = run.command},
-                std::move(outcome->claim));
+  reports::AddOnlyResult(run,
+                         {.id = changes_fields ? "compare/fields" : "compare/sequences",
+                          .backend = "remote",
+                          .seed = static_cast<uint64_t>(options.sequences.seed),
+                          .recipe = run.command},
+                         std::move(outcome->claim));
   AddDifferences(run, std::move(outcome->differences));
   return ComparisonResult{std::move(run), outcome->details};
 }
@@ -209,4 +209,4 @@ std::string AboutFile(const std::string& file, const Status& status) {
   return status.message().find(file) != std::string::npos ? status.message() : file + ": " + status.message();
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -11,7 +11,7 @@
 #include "reference/runtime/posix/posix_env.h"
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct ComparedServer {
   std::string name;  // for messages
@@ -79,4 +79,4 @@ Result<ComparisonResult> CompareServers(runtime::posix::PosixEnv& env, const Com
 // Puts the file's name before the message, unless the message has it.
 std::string AboutFile(const std::string& file, const Status& status);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

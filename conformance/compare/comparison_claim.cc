@@ -3,7 +3,7 @@
 #include "reference/base/strings.h"
 #include "reports/acceptance.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 void LimitByCount(reports::Claim& claim, size_t count, const std::string& one, const std::string& several) {
@@ -78,4 +78,4 @@ reports::Claim ClaimOf(const FieldReport& report, const requests::SweepOptions& 
   return claim;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -8,7 +8,7 @@
 #include "reports/claim.h"
 #include "reports/finding.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct SequencePlan {
   int sequences = 1;
@@ -24,4 +24,4 @@ reports::Finding DifferenceWith(std::string_view signature, std::string_view exa
 reports::Claim ClaimOf(const requests::Tally& tally, const SequencePlan& plan);
 reports::Claim ClaimOf(const FieldReport& report, const requests::SweepOptions& options);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,7 +6,7 @@
 #include "fixtures/counted.h"
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Value;
@@ -127,4 +127,4 @@ Value ToValue(const FieldReport& report) {
   return report.sweep.broken.empty() ? value : value.With("broken", report.sweep.broken);
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

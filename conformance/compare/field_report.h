@@ -8,7 +8,7 @@
 
 #include "properties/requests/fields/sweep.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct FieldReport {
   requests::Both<std::string> servers;
@@ -25,4 +25,4 @@ std::string ShowGroup(const requests::DifferenceGroup& group);
 std::string ShowFieldReport(const FieldReport& report);
 api::Value ToValue(const FieldReport& report);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

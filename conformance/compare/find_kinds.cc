@@ -2,7 +2,7 @@
 
 #include "properties/requests/normal_form.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Value;
@@ -97,4 +97,4 @@ Both<std::string> VersionsOf(requests::Servers& servers) {
   return versions;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

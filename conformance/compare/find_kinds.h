@@ -7,7 +7,7 @@
 #include "properties/requests/servers.h"
 #include "properties/requests/subject.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct WantedKinds {
   // "configmaps" of both, or "configmaps=things.example.com" of one each; "": the manifest's, or ConfigMaps.
@@ -23,4 +23,4 @@ Result<requests::Both<requests::Subject>> FindKinds(requests::Servers& servers, 
 // "v1.37.2" of each; "" where a server does not say.
 requests::Both<std::string> VersionsOf(requests::Servers& servers);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -9,7 +9,7 @@
 #include "reference/api/codecs/yaml_files.h"
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 Status CheckKnownEntry(const api::Value& item) {
@@ -85,4 +85,4 @@ std::vector<std::string> ExplainExchange(const KnownDifferences& known, reports:
   return reasons;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

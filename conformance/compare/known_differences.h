@@ -16,7 +16,7 @@
 #include "properties/requests/player.h"
 #include "reports/acceptance.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct KnownDifferences {
   // These entries accept all differences of an exchange by its signature, as the findings of DifferenceWith.
@@ -35,4 +35,4 @@ std::string ExplainSignature(const KnownDifferences& known, reports::Acceptance&
 std::vector<std::string> ExplainExchange(const KnownDifferences& known, reports::Acceptance& accepted,
                                          const requests::Exchange& exchange);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

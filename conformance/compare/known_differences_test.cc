@@ -4,7 +4,7 @@
 
 #include "conformance/compare/comparison_claim.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using requests::Exchange;
@@ -65,4 +65,4 @@ TEST(KnownDifferences, MayDependOnTheWholeAnswer) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -8,7 +8,7 @@
 #include "fixtures/counted.h"
 #include "reference/api/codecs/json.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Value;
@@ -157,4 +157,4 @@ Value ToValue(const requests::Tally& tally, const Comparison& comparison,
   return tally.broken.empty() ? value : value.With("broken", tally.broken);
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

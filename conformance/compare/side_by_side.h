@@ -6,7 +6,7 @@
 
 #include "properties/requests/campaign.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct Comparison {
   requests::Both<std::string> servers;   // their kubeconfigs
@@ -24,4 +24,4 @@ std::string ShowSummary(const requests::Tally& tally, const Comparison& comparis
 api::Value ToValue(const requests::Tally& tally, const Comparison& comparison,
                    const std::function<std::string(const requests::Reproducer&)>& command_of);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -10,20 +10,20 @@
 #include "conformance/catalogue.h"
 #include "reports/reason.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 class AddOnSurvey {
  public:
-  // As conformance::LackOfAddOn; it may throw TestEnd.
+  // As LackOfAddOn; it may throw TestEnd.
   using Detect = std::function<std::optional<std::string>(std::string_view add_on)>;
 
   // The `required` add-ons count as present.
   explicit AddOnSurvey(const std::vector<std::string>& required);
 
-  std::optional<reports::Lack> Lacks(const conformance::Entry& entry, const Detect& detect);
+  std::optional<reports::Lack> Lacks(const Entry& entry, const Detect& detect);
 
  private:
   std::map<std::string, std::optional<reports::Lack>> lacks_;
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

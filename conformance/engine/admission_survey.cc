@@ -8,7 +8,7 @@
 #include "conformance/guest/refusal.h"
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Obj;
@@ -19,8 +19,8 @@ using conformance::PolicyIn;
 using Response = api::ApiResult<Value>;
 
 Response TryNamespace(fixtures::Cluster& cluster, const AdmissionSurveyOptions& options, const Value& labels) {
-  const Value metadata = Obj({{"name", options.settings.mark + "-dry-run"},
-                              {"labels", labels.With(conformance::kRunLabel, options.settings.mark)}});
+  const Value metadata =
+      Obj({{"name", options.settings.mark + "-dry-run"}, {"labels", labels.With(kRunLabel, options.settings.mark)}});
   return CallDirectly(cluster, {"POST", "/api/v1/namespaces?dryRun=All", Obj({{"metadata", metadata}})});
 }
 
@@ -46,7 +46,7 @@ void SurveyNamespaces(fixtures::Cluster& cluster, const AdmissionSurveyOptions& 
   for (const api::Member& label : (*made)["metadata"]["labels"].members()) {
     const std::string key(label.key.text());
     if (key == kEnforceLabel) survey.level = label.value.str();
-    if (labels[key] == label.value || key == conformance::kRunLabel || key == "kubernetes.io/metadata.name") continue;
+    if (labels[key] == label.value || key == kRunLabel || key == "kubernetes.io/metadata.name") continue;
     survey.added_labels.push_back(key + "=" + label.value.str());
   }
   for (const char* level : {"baseline", "privileged"}) {
@@ -75,36 +75,35 @@ std::string LevelIn(const Response& response) {
   return message.substr(begin, message.find(':', begin) - begin);
 }
 
-void SurveyPods(fixtures::Cluster& cluster, const conformance::TestSettings& settings, const std::string& ns,
+void SurveyPods(fixtures::Cluster& cluster, const TestSettings& settings, const std::string& ns,
                 AdmissionSurvey& survey) {
   const Value spec = settings.image.PodSpec(api::Arr({settings.image.Container("c", {})}));
   const Value pod = settings.Fit(Obj({{"metadata", Value::EmptyObject()}, {"spec", spec}}));
-  const Response made = conformance::DryRunPod(cluster, ns, pod);
+  const Response made = DryRunPod(cluster, ns, pod);
   if (made.ok()) {
-    if (survey.is_preview) survey.pod_changes = conformance::ChangesByAdmission(pod, *made);
-  } else if (const auto end = conformance::EndOfGuest(made.error(), /*is_other=*/false)) {
-    if (end->kind == conformance::TestEnd::Kind::kInapplicable) survey.pod_refusal = end->AsLack();
-  } else if (const std::string limit = conformance::ForeignLimitIn(made.error().message(), {}); !limit.empty()) {
-    survey.pod_refusal = conformance::RejectedObjects(limit);
+    if (survey.is_preview) survey.pod_changes = ChangesByAdmission(pod, *made);
+  } else if (const auto end = EndOfGuest(made.error(), /*is_other=*/false)) {
+    if (end->kind == TestEnd::Kind::kInapplicable) survey.pod_refusal = end->AsLack();
+  } else if (const std::string limit = ForeignLimitIn(made.error().message(), {}); !limit.empty()) {
+    survey.pod_refusal = RejectedObjects(limit);
   }
   // The namespace of a preview shows the cluster's default only if it has no level of its own.
   if (survey.is_preview) {
-    const Value labels = conformance::ReadDirectly(cluster, "/api/v1/namespaces/" + ns)["metadata"]["labels"];
+    const Value labels = ReadDirectly(cluster, "/api/v1/namespaces/" + ns)["metadata"]["labels"];
     if (survey.level != "privileged" || labels.Has(kEnforceLabel)) return;
   }
-  const std::string level = LevelIn(conformance::DryRunPod(cluster, ns, BeyondBaseline(pod)));
+  const std::string level = LevelIn(DryRunPod(cluster, ns, BeyondBaseline(pod)));
   if (!level.empty()) survey.level = level;
 }
 
 // Source: Admission.ValidatePod of k8s.io/pod-security-admission, which skips exempt users and runtime classes.
 bool IsExempt(fixtures::Cluster& cluster, const AdmissionSurveyOptions& options) {
-  conformance::TestSettings settings = options.settings;
+  TestSettings settings = options.settings;
   settings.namespace_labels = settings.namespace_labels.With(kEnforceLabel, "restricted");
-  const Result<conformance::ProbeSite> site = conformance::CreateProbeSite(cluster, settings);
+  const Result<ProbeSite> site = CreateProbeSite(cluster, settings);
   if (!site.ok()) return false;
-  const bool is_exempt =
-      site->labels[kEnforceLabel] == Value("restricted") &&
-      conformance::DryRunPod(cluster, site->ns, BeyondBaseline(conformance::ProbePod(settings, "p", "p", {}))).ok();
+  const bool is_exempt = site->labels[kEnforceLabel] == Value("restricted") &&
+                         DryRunPod(cluster, site->ns, BeyondBaseline(ProbePod(settings, "p", "p", {}))).ok();
   (void)CallDirectly(cluster, {"DELETE", "/api/v1/namespaces/" + site->ns});  // the run's clean-up also finds it
   return is_exempt;
 }
@@ -157,4 +156,4 @@ std::string AdmissionSurvey::ToText() const {
   return Join(lines, "\n");
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -9,7 +9,7 @@
 #include "fixtures/backends/cluster/cluster.h"
 #include "reports/reason.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct AdmissionSurvey {
   bool is_preview = false;                            // pods were tried in the namespace `default`
@@ -27,7 +27,7 @@ struct AdmissionSurvey {
 };
 
 struct AdmissionSurveyOptions {
-  const conformance::TestSettings& settings;
+  const TestSettings& settings;
   std::string ns;                 // a new test namespace; "" for a preview, which creates nothing
   bool checks_exemption = false;  // this takes a second namespace
 };
@@ -37,4 +37,4 @@ AdmissionSurvey SurveyAdmission(fixtures::Cluster& cluster, const AdmissionSurve
 // The error of a run whose first namespace was refused with these words.
 Status NoNamespace(const std::string& refusal);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -12,7 +12,7 @@
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/interruption.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Value;
@@ -23,12 +23,12 @@ constexpr Duration kTimeToRecover = 10s;
 
 // Empty if the user may not read the list of groups.
 Discovered Discover(fixtures::Cluster& cluster) {
-  const Value groups = conformance::ReadDirectly(cluster, "/apis");
+  const Value groups = ReadDirectly(cluster, "/apis");
   std::map<std::string, fixtures::Pending<api::ApiResult<Value>>> requests;
   for (const Value& group : groups["groups"].items()) {
     for (const Value& version : group["versions"].items()) {
       const std::string name = version["groupVersion"].str();
-      conformance::StartCall(cluster.client(), {.target = "/apis/" + name}, requests[name]);
+      StartCall(cluster.client(), {.target = "/apis/" + name}, requests[name]);
     }
   }
   const Time deadline = cluster.env().Now() + kDiscoveryBudget;
@@ -60,7 +60,7 @@ std::set<std::string> MissingApis(const Discovered& documents, int64_t release) 
 
 std::string DescribeUnavailable(const Value& service) {
   const Value& condition = api::ConditionOf(service, "Available");
-  const std::string run = service["metadata"]["labels"][conformance::kRunLabel].str();
+  const std::string run = service["metadata"]["labels"][kRunLabel].str();
   return "APIService " + service["metadata"]["name"].str() + " (" + condition["reason"].str() + ": " +
          condition["message"].str() + (run.empty() ? "" : "; if its run was killed, use --clean-up=" + run) + ")";
 }
@@ -73,7 +73,7 @@ std::vector<std::string> ApisThatAreDown(fixtures::Cluster& cluster, const Disco
     const api::GroupVersion api = api::GroupVersion::Parse(name);
     down[name] = "APIService " + api.version + "." + api.group + " (its discovery document gets 503)";
   }
-  const Value services = conformance::ReadDirectly(cluster, "/apis/apiregistration.k8s.io/v1/apiservices");
+  const Value services = ReadDirectly(cluster, "/apis/apiregistration.k8s.io/v1/apiservices");
   for (const Value& service : services["items"].items()) {
     if (!api::HasCondition(service, "Available", "False")) continue;
     down[service["spec"]["group"].str() + "/" + service["spec"]["version"].str()] = DescribeUnavailable(service);
@@ -114,4 +114,4 @@ std::string ApiSurvey::Outage() const {
          "clients)";
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -9,7 +9,7 @@
 #include "fixtures/backends/cluster/cluster.h"
 #include "reports/reason.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // The beginning of the reasons that LackOf gives.
 inline constexpr std::string_view kNotServed = "the API server does not serve ";
@@ -29,4 +29,4 @@ struct ApiSurvey {
 // Waits up to ten seconds for an API that is down to come back.
 ApiSurvey SurveyApis(fixtures::Cluster& cluster, std::optional<int64_t> release);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -26,7 +26,7 @@ namespace kp::chaos {
 class BrokenApi;
 }
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct Schedule;  // conformance/engine/job_order.h
 struct ScheduleRequest;
@@ -47,7 +47,7 @@ struct ClusterShape {
   bool allow_disruptive = false;                              // faults on a cluster that is not ours
   std::string kubeconfig;                                     // path, for remote; "": that of kubectl
   std::string context;                                        // of it; "": the current one
-  conformance::ImageSettings image;                           // that the tests' pods run
+  ImageSettings image;                                        // that the tests' pods run
   api::Value namespace_labels = api::Value::EmptyObject();    // of those that tests make elsewhere
   api::Value pod_patch;                                       // as ParsePodPatch returns it
   int release = kNewestRelease;                               // that clusters of our own play
@@ -59,7 +59,7 @@ struct ClusterShape {
   std::string etcd_binary;                            // one that is started for each behaviour of the store
   std::string ip_family = "ipv4";                     // or "dual"
   std::string cni;                                    // of real containers: as ProcessClusterOptions has it
-  StockRequest stock;                                 // on processes; `etcd_binary` is their store then
+  fixtures::StockRequest stock;                       // on processes; `etcd_binary` is their store then
   int apiservers = 1;                                 // on processes
 
   std::vector<std::string> required_add_ons;  // of a remote cluster: their behaviours run without detection
@@ -72,7 +72,7 @@ struct ClusterShape {
   bool IsStoreAlone() const { return etcd || (!etcd_binary.empty() && !stock.given()); }
 
   // The commands that reports and messages show to the user. Only the front end knows how to spell them.
-  std::function<std::string(const conformance::Job&)> replay_command = [](const conformance::Job&) { return ""; };
+  std::function<std::string(const Job&)> replay_command = [](const Job&) { return ""; };
   std::function<std::string(const std::string& mark)> clean_up_command = [](const std::string&) { return ""; };
 };
 
@@ -93,8 +93,8 @@ struct ClusterFacts {
 
   // These are set only for a cluster whose health the run checks.
   std::vector<reports::TestResult> outages;  // One failure for each broken component.
-  std::function<bool(const conformance::Entry&)> is_blocked = [](const conformance::Entry&) { return false; };
-  std::optional<conformance::HealthReport> health;
+  std::function<bool(const Entry&)> is_blocked = [](const Entry&) { return false; };
+  std::optional<HealthReport> health;
   std::string load;  // Lines about the reaction times and the load, after the last job.
 };
 
@@ -108,15 +108,15 @@ class BackendHost {
   // Reads what an existing cluster is, or finds the binaries of one that is to be started. It creates nothing.
   virtual Status Survey() { return Status::Ok(); }
   // Returns the capabilities that the cluster of this behaviour would have.
-  virtual conformance::Capabilities Offers(const conformance::Entry& entry) const = 0;
+  virtual Capabilities Offers(const Entry& entry) const = 0;
   // Starts or probes the cluster that the tests of the `planned` behaviours share. It is called at most once.
-  virtual Status Start(const std::vector<const conformance::Entry*>& /*planned*/) { return Status::Ok(); }
+  virtual Status Start(const std::vector<const Entry*>& /*planned*/) { return Status::Ok(); }
   // Returns why the behaviour cannot be tested in spite of the offers. It may probe the cluster.
-  virtual std::optional<reports::Lack> Lacks(const conformance::Entry&) { return std::nullopt; }
+  virtual std::optional<reports::Lack> Lacks(const Entry&) { return std::nullopt; }
   // Returns the order and the concurrency of the jobs. By default, they run in the order of the plan.
   virtual Schedule MakeSchedule(const ScheduleRequest& request);
   // Runs one test in a worker, which is a fork of the parent. It reports every error in the result.
-  virtual conformance::JobReport Run(const conformance::Job& job, const conformance::Entry& entry) = 0;
+  virtual JobReport Run(const Job& job, const Entry& entry) = 0;
   // Removes what the run has left on an external cluster, and waits until that is gone. The error says what is still
   // there, and how it can be removed later.
   virtual Status CleanUp() { return Status::Ok(); }
@@ -130,11 +130,11 @@ class BackendHost {
   std::string_view name() const { return fixtures::BackendName(backend_); }
   const ClusterShape& shape() const { return shape_; }
   // The settings that jobs get. Start and Lacks may change them.
-  const conformance::TestSettings& settings() const { return settings_; }
+  const TestSettings& settings() const { return settings_; }
 
  protected:
   const ClusterShape shape_;
-  conformance::TestSettings settings_;
+  TestSettings settings_;
   ClusterFacts facts_;
 
  private:
@@ -157,28 +157,28 @@ std::unique_ptr<BackendHost> MakeUpgradeHost(std::unique_ptr<BackendHost> usual)
 Result<std::string> RemoveRun(const ClusterShape& shape, const std::string& mark);
 
 // Lets the nemesis work while a test runs. It must outlive the test.
-conformance::Disturbance DisturbanceOf(chaos::Nemesis& nemesis);
+Disturbance DisturbanceOf(chaos::Nemesis& nemesis);
 
 // That of the shape; nothing if it has none. The error says what is wrong with it.
 Status ReadExperimentOf(const ClusterShape& shape, std::optional<chaos::Experiment>& experiment);
 // The faults of the experiment while the job runs. The cluster's components go through the doors of `api`, if it
 // breaks the API.
 reports::TestResult RunUnderExperiment(const chaos::Experiment& experiment, fixtures::Cluster& cluster,
-                                       chaos::BrokenApi* api, const conformance::Job& job);
+                                       chaos::BrokenApi* api, const Job& job);
 
 // How many of a capability the behaviour needs: 0 where it does not say.
-int64_t Needed(const conformance::Entry& entry, std::string_view capability);
+int64_t Needed(const Entry& entry, std::string_view capability);
 // Whether they run the tests' pods or not.
-inline int64_t NeededNodes(const conformance::Entry& entry) {
+inline int64_t NeededNodes(const Entry& entry) {
   return std::max(Needed(entry, "nodes"), Needed(entry, "registered-nodes"));
 }
 
-inline bool HasTwoFamilies(const ClusterShape& shape, const conformance::Entry& entry) {
+inline bool HasTwoFamilies(const ClusterShape& shape, const Entry& entry) {
   return shape.ip_family == "dual" || Needed(entry, "dual-stack") > 0;
 }
 
 // Such a behaviour says what fails and when; a nemesis beside it would mend what it has broken.
-inline bool BreaksByItself(const conformance::Entry& entry) { return Needed(entry, "faults") > 0; }
+inline bool BreaksByItself(const Entry& entry) { return Needed(entry, "faults") > 0; }
 
 // Behaviours of this area need the store alone: no Kubernetes is started around it.
 inline constexpr std::string_view kStoreArea = "store";
@@ -187,8 +187,8 @@ inline constexpr std::string_view kStoreArea = "store";
 inline constexpr size_t kWorldsOfAProcess = 10;
 
 // A setup that failed is no verdict on the behaviour.
-inline reports::TestResult FailedSetup(const conformance::Job& job, const std::string& why) {
-  reports::TestResult result = conformance::ResultOf(job);
+inline reports::TestResult FailedSetup(const Job& job, const std::string& why) {
+  reports::TestResult result = ResultOf(job);
   result.outcome = reports::Outcome::kFail;
   result.reason = reports::Reason::kSetupFailed;
   result.message = "the cluster did not come up: " + why;
@@ -202,4 +202,4 @@ inline constexpr std::string_view kFaultEffects = "effects of faults";
 // What kind of simulated world it was: "tls" where its connections were.
 inline constexpr std::string_view kWorld = "world";
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

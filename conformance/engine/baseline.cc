@@ -14,7 +14,7 @@
 #include "reports/reason.h"
 #include "reports/run_kind.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using reports::Outcome;
@@ -28,7 +28,7 @@ Status Unusable(const std::string& why) { return {Code::kInvalidArgument, report
 std::string FirstLineOf(std::string_view text) { return std::string(text.substr(0, text.find('\n'))); }
 
 bool IsUnexamined(const TestResult& result) {
-  return conformance::IsDoubtfulFailure(result) && result.reason == reports::Reason::kUnexamined;
+  return IsDoubtfulFailure(result) && result.reason == reports::Reason::kUnexamined;
 }
 bool IsFailure(const TestResult& result) {
   return result.outcome == Outcome::kFail || result.outcome == Outcome::kExpectedFailure || IsUnexamined(result);
@@ -250,7 +250,7 @@ void RunBaseline::AddCoverage(RunRecord& run) const {
   for (const auto& [key, test] : tests_) {
     const std::string& id = std::get<0>(key);
     if (!test.should_run || selected.contains(id)) continue;
-    const bool exists = conformance::BuiltinCatalogue().entries.contains(id) || IsPythonTest(std::get<2>(key));
+    const bool exists = BuiltinCatalogue().entries.contains(id) || IsPythonTest(std::get<2>(key));
     (exists ? unselected : retired).insert(id);
   }
   LimitIfAny(run.claim, unknown.size(), "not in the baseline");
@@ -267,4 +267,4 @@ bool IsUnsettled(const TestResult& result) {
          result.change == reports::kLost || (result.outcome == Outcome::kSkipped && !HasNoTest(result));
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -12,7 +12,7 @@
 #include "reports/acceptance.h"
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 class RunBaseline {
  public:
@@ -57,4 +57,4 @@ class RunBaseline {
 // Whether --rerun-failed selects the test: it failed, had no verdict, no longer ran, or was not reached.
 bool IsUnsettled(const reports::TestResult& result);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

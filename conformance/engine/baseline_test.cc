@@ -11,7 +11,7 @@
 #include "reports/render.h"
 #include "reports/verdict.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using reports::Outcome;
@@ -218,4 +218,4 @@ TEST(AddFlakiness, AllowsOneTestInAHundred) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -19,7 +19,7 @@
 #include "reference/client/paging.h"
 #include "reference/client/resources.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Obj;
@@ -121,7 +121,7 @@ class Sweeper {
   // The marks of the runs whose Leases the user can see.
   Result<std::set<std::string>> FindLeases() {
     const auto list = AwaitResponse(cluster_, fixtures::kListBudget, [&](auto done) {
-      cluster_.client().List(LeaseOf(""), {.label_selector = std::string(conformance::kRunLabel)}, done);
+      cluster_.client().List(LeaseOf(""), {.label_selector = std::string(kRunLabel)}, done);
     });
     std::set<std::string> marks;
     if (list.status().IsForbidden() || list.status().IsNotFound()) return marks;
@@ -184,7 +184,7 @@ class Sweeper {
       ReleaseObject(client::PathOf(thing.ref), thing.object);
       // The test's conversion webhook is gone, and objects that nobody can read cannot be deleted.
       if (thing.ref.resource == client::kCustomResourceDefinitions)
-        Send("PATCH", client::PathOf(thing.ref), "application/merge-patch+json", conformance::NoConversionPatch());
+        Send("PATCH", client::PathOf(thing.ref), "application/merge-patch+json", NoConversionPatch());
       if (thing.ref.resource != client::kNamespaces) continue;
       const auto ns = Get({client::PathOf(thing.ref)})[0];
       if (!ns.ok()) continue;
@@ -199,7 +199,7 @@ class Sweeper {
 
   // Earlier releases gave no label: by the name, which others may give as well.
   std::string_view RunOf(const Value& metadata) const {
-    if (const Value& label = metadata["labels"][conformance::kRunLabel]; !label.is_null()) return label.AsString();
+    if (const Value& label = metadata["labels"][kRunLabel]; !label.is_null()) return label.AsString();
     const std::string_view named = MarkIn(metadata["name"].AsString());
     return spared_.contains(named) ? "" : named;
   }
@@ -210,8 +210,7 @@ class Sweeper {
   }
 
   void ReleaseObject(const std::string& path, const Value& object) {
-    if (const auto patch = conformance::ReleasingPatch(object))
-      Send("PATCH", path, "application/merge-patch+json", *patch);
+    if (const auto patch = ReleasingPatch(object)) Send("PATCH", path, "application/merge-patch+json", *patch);
   }
 
   // The namespace controller may wait for the pods before it deletes or reports anything else. A Job with
@@ -267,7 +266,7 @@ class Sweeper {
     Responses responses;
     for (const std::string& path : paths) {
       AwaitTurn(responses);
-      conformance::StartCall(cluster_.client(), {.target = path}, responses.emplace_back());
+      StartCall(cluster_.client(), {.target = path}, responses.emplace_back());
     }
     return AwaitAll(responses, kCallBudget);
   }
@@ -367,7 +366,7 @@ std::string_view MarkIn(std::string_view name) {
 
 ObjectRef LeaseOf(const std::string& mark) { return fixtures::LeaseRef("default", mark); }
 
-Value LeaseLabelsOf(const std::string& mark) { return Obj({{conformance::kRunLabel, mark}}); }
+Value LeaseLabelsOf(const std::string& mark) { return Obj({{kRunLabel, mark}}); }
 
 Result<std::vector<std::string>> RemoveLeftovers(fixtures::Cluster& cluster, const std::string& mark, Duration patience,
                                                  const std::function<bool()>& interrupted) {
@@ -428,4 +427,4 @@ Result<std::string> DescribeSpared(const CleanUpEnd& end, const std::string& mar
          (in_progress.empty() ? "" : ", except by these runs, which are in progress: " + in_progress);
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -10,7 +10,7 @@
 
 #include "fixtures/backends/cluster/cluster.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // For --clean-up, in place of a mark.
 inline constexpr std::string_view kAllRuns = "all";
@@ -46,4 +46,4 @@ Result<CleanUpEnd> RemoveEndedRuns(fixtures::Cluster& cluster, const std::string
 // The last line of a clean-up that has removed all that it may. It is an error if that is less than the user asked for.
 Result<std::string> DescribeSpared(const CleanUpEnd& end, const std::string& mark);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -7,7 +7,7 @@
 #include "fixtures/backends/simulated/sim_cluster.h"
 #include "reference/client/resources.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Obj;
@@ -95,4 +95,4 @@ TEST_F(CleanUpOfRuns, ARunDoesNotTakeBackALeaseThatWasReleased) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -9,7 +9,7 @@
 #include "conformance/guest/guest_run.h"
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using conformance::Entry;
@@ -72,8 +72,7 @@ Permissions OwnPermissions(const std::vector<const Entry*>& entries, const Clust
     const auto needs_rule = [&](const Entry* entry) {
       if (rule.when == "faults") return shape.faults;
       if (rule.when == "quick") return shape.quick;
-      return rule.when == "pods" ? conformance::RunsPods(*entry) || entry->area() == "scheduling"
-                                 : Needed(*entry, rule.when) > 0;
+      return rule.when == "pods" ? RunsPods(*entry) || entry->area() == "scheduling" : Needed(*entry, rule.when) > 0;
     };
     if (!rule.when.empty() && std::ranges::none_of(entries, needs_rule)) continue;
     for (const std::string_view verb : Split(rule.verbs, ' ')) {
@@ -145,9 +144,9 @@ std::string Warnings(const std::map<std::string, Demands>& demands) {
 }
 
 bool CanRunSomewhere(const Entry& entry, const ClusterShape& shape) {
-  conformance::Capabilities offers = RemoteOffers(shape, NeededNodes(entry) + 1);
+  Capabilities offers = RemoteOffers(shape, NeededNodes(entry) + 1);
   offers["dual-stack"] = offers["single-stack"] = 1;
-  return entry.untested.empty() && !conformance::NotApplicable(entry, "remote", offers);
+  return entry.untested.empty() && !NotApplicable(entry, "remote", offers);
 }
 
 }  // namespace
@@ -169,8 +168,8 @@ Result<std::string> ClusterRoleFor(const std::vector<const Entry*>& selection, c
       continue;
     }
     Permissions& granted = found->second.granted;
-    if (conformance::DependsOnApiserverSetting(entry->id)) granted.insert({"get", "", "/metrics"});
-    if (conformance::DependsOnKubeletSetting(entry->id)) granted.insert({"get", "", "nodes/proxy"});
+    if (DependsOnApiserverSetting(entry->id)) granted.insert({"get", "", "/metrics"});
+    if (DependsOnKubeletSetting(entry->id)) granted.insert({"get", "", "nodes/proxy"});
     permissions.insert(granted.begin(), granted.end());
   }
   if (!unknown.empty()) {
@@ -185,4 +184,4 @@ Result<std::string> ClusterRoleFor(const std::vector<const Entry*>& selection, c
          RulesOf(permissions);
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

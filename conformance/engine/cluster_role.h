@@ -6,10 +6,10 @@
 
 #include "conformance/engine/backend_host.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // A manifest with comments, for those of `selection` that can run with these flags on some cluster. The error names
 // the behaviours whose requests could not be recorded.
-Result<std::string> ClusterRoleFor(const std::vector<const conformance::Entry*>& selection, const ClusterShape& shape);
+Result<std::string> ClusterRoleFor(const std::vector<const Entry*>& selection, const ClusterShape& shape);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -10,7 +10,7 @@
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Obj;
@@ -64,7 +64,7 @@ Status CheckRights(fixtures::Cluster& cluster, const ClusterSurvey& survey) {
     if (!answer.ok() && client::IsUnreachable(answer.error())) return {Code::kUnavailable, answer.error().message()};
     if (!answer.ok() && answer.error().code() == 404) return Status::Ok();  // a server without authorization
     const bool has_failed =
-        answer.ok() ? !answer->At({"status", "evaluationError"}).empty() : !conformance::IsVerdict(answer.error());
+        answer.ok() ? !answer->At({"status", "evaluationError"}).empty() : !IsVerdict(answer.error());
     if (has_failed) continue;  // the first namespace will show it
     if (survey.user == kNobody) {
       return {Code::kUnauthenticated, survey.server +
@@ -180,4 +180,4 @@ std::string ClusterSurvey::WayToMoreNodes() const {
   return closed_nodes.contains(kCordoned) ? "uncordon nodes" : "add nodes that are ready";
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

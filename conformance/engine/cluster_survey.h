@@ -9,7 +9,7 @@
 #include "conformance/test_settings.h"
 #include "fixtures/backends/cluster/cluster.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct ClusterSurvey {
   std::string server;                        // "v1.33.2 at 10.0.0.1:6443"
@@ -33,6 +33,6 @@ struct ClusterSurvey {
 };
 
 // kUnauthenticated when the server does not know the user, kPermissionDenied when he lacks a right that all tests need.
-Result<ClusterSurvey> SurveyCluster(fixtures::Cluster& cluster, const conformance::TestSettings& settings);
+Result<ClusterSurvey> SurveyCluster(fixtures::Cluster& cluster, const TestSettings& settings);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -5,7 +5,7 @@
 
 #include "conformance/engine/api_survey.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 TEST(ClusterSurvey, AdvisesTheControlPlaneOnlyIfNoWorkerIsOutOfService) {
@@ -24,4 +24,4 @@ TEST(ApiSurvey, NamesTheCostOfDeletingAnApiService) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

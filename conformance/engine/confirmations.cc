@@ -5,7 +5,7 @@
 #include "conformance/selection.h"
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // conformance/releases/confirmed.txt
 std::vector<std::pair<std::string_view, std::string_view>> EmbeddedConfirmations();
@@ -24,8 +24,8 @@ constexpr std::pair<std::string_view, std::string_view> kAddOnsByCapability[] = 
     {"ingress", "an Ingress or Gateway controller"},
 };
 
-bool HasNeed(const conformance::Entry& entry, std::string_view capability) {
-  return std::ranges::find(entry.needs, capability, &conformance::Need::capability) != entry.needs.end();
+bool HasNeed(const Entry& entry, std::string_view capability) {
+  return std::ranges::find(entry.needs, capability, &Need::capability) != entry.needs.end();
 }
 
 }  // namespace
@@ -42,7 +42,7 @@ Confirmations::Confirmations(std::string_view table) {
     if (line.empty() || line.starts_with('#')) continue;
     const std::vector<std::string_view> words = Split(line, ' ');
     releases_[std::string(words.front())] = {words.begin() + 1, words.end()};
-    for (const std::string_view word : words) newest_ = std::max(newest_, conformance::MinorRelease(word).value_or(0));
+    for (const std::string_view word : words) newest_ = std::max(newest_, MinorRelease(word).value_or(0));
   }
 }
 
@@ -51,7 +51,7 @@ const Confirmations& Confirmations::Builtin() {
   return kBuiltin;
 }
 
-Confirmation Confirmations::Of(const conformance::Entry& entry) const {
+Confirmation Confirmations::Of(const Entry& entry) const {
   using enum Confirmation::State;
   std::vector<std::string> passed;
   std::vector<std::string> deviating;
@@ -64,7 +64,7 @@ Confirmation Confirmations::Of(const conformance::Entry& entry) const {
   if (!deviating.empty()) return {kDeviation, {}, "a known deviation of " + Join(deviating, ", ")};
   if (entry.area() == "store") return {kStore, {}, "describes etcd"};
   if (entry.profile == "roadmap") return {kRoadmap, {}, "a feature that Kubernetes does not have"};
-  if (conformance::MinorRelease(entry.since).value_or(0) > newest_) return {kNewer, {}, "new in " + entry.since};
+  if (MinorRelease(entry.since).value_or(0) > newest_) return {kNewer, {}, "new in " + entry.since};
   for (const auto& [capability, add_on] : kAddOnsByCapability) {
     if (HasNeed(entry, capability)) return {kAddOn, {}, "needs " + std::string(add_on)};
   }
@@ -81,4 +81,4 @@ Confirmation Confirmations::Of(const conformance::Entry& entry) const {
   return {kUnconfirmed, {}, "not confirmed"};
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,7 +6,7 @@
 
 #include "conformance/catalogue.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct Confirmation {
   enum class State : unsigned char {
@@ -35,11 +35,11 @@ class Confirmations {
   explicit Confirmations(std::string_view table);
   static const Confirmations& Builtin();
 
-  Confirmation Of(const conformance::Entry& entry) const;
+  Confirmation Of(const Entry& entry) const;
 
  private:
   std::map<std::string, std::vector<std::string>, std::less<>> releases_;
   int64_t newest_ = 0;  // the minor number
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 TEST(Confirmations, NameTheReleasesThatPassedAndNotThoseThatDeviate) {
@@ -14,7 +14,7 @@ TEST(Confirmations, NameTheReleasesThatPassedAndNotThoseThatDeviate) {
 
 TEST(Confirmations, SayWhyNoReleaseHasConfirmedABehaviour) {
   const Confirmations table("apps/a/b 1.34.3\n");
-  const std::pair<conformance::Entry, std::string_view> cases[] = {
+  const std::pair<Entry, std::string_view> cases[] = {
       {{.id = "store/x/y"}, "store"},
       {{.id = "apps/x/y", .profile = "roadmap"}, "roadmap"},
       {{.id = "apps/x/y", .since = "1.35"}, "newer"},
@@ -31,4 +31,4 @@ TEST(Confirmations, SayWhyNoReleaseHasConfirmedABehaviour) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

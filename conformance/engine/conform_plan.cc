@@ -3,7 +3,7 @@
 #include <map>
 #include <set>
 
-namespace kp::cli {
+namespace kp::conformance {
 
 using conformance::Behaviour;
 using conformance::Entry;
@@ -20,9 +20,9 @@ Job MakeJob(const BackendHost& host, const Behaviour& behaviour, uint64_t seed) 
 }
 
 void PlanOne(const Entry& entry, const std::vector<Behaviour>& tests, BackendHost& host, uint64_t seed, Plan& plan) {
-  const auto lack = conformance::NotApplicable(entry, host.name(), host.Offers(entry));
+  const auto lack = NotApplicable(entry, host.name(), host.Offers(entry));
   if (lack || tests.empty()) {
-    TestResult& result = plan.settled.emplace_back(conformance::ResultOf(MakeJob(host, {.id = entry.id}, seed)));
+    TestResult& result = plan.settled.emplace_back(ResultOf(MakeJob(host, {.id = entry.id}, seed)));
     reports::LeaveOut(result, lack.value_or(reports::Lack(reports::Reason::kUntested, "untested: " + entry.untested)));
     if (!lack) result.outcome = Outcome::kSkipped;
     return;
@@ -33,7 +33,7 @@ void PlanOne(const Entry& entry, const std::vector<Behaviour>& tests, BackendHos
 }  // namespace
 
 int64_t Needed(const Entry& entry, std::string_view capability) {
-  for (const conformance::Need& need : entry.needs) {
+  for (const Need& need : entry.needs) {
     if (need.capability == capability) return need.at_least;
   }
   return 0;
@@ -58,8 +58,8 @@ std::vector<const Entry*> EntriesOf(const Plan& plan, const BackendHost& host) {
   return entries;
 }
 
-conformance::JobScheduler::Jobs JobsOf(const Plan& plan, const BackendHost& host, int seed) {
-  conformance::JobScheduler::Jobs jobs;
+JobScheduler::Jobs JobsOf(const Plan& plan, const BackendHost& host, int seed) {
+  JobScheduler::Jobs jobs;
   for (size_t i = 0; i < plan.jobs.size(); ++i) {
     if (plan.jobs[i].host == &host) jobs[static_cast<size_t>(seed) * plan.jobs.size() + i] = plan.jobs[i].entry;
   }
@@ -75,7 +75,7 @@ void SettleWhatLacks(Plan& plan, BackendHost& host, const std::function<bool()>&
       possible.push_back(planned);
       continue;
     }
-    reports::LeaveOut(plan.settled.emplace_back(conformance::ResultOf(planned.job)), *lack);
+    reports::LeaveOut(plan.settled.emplace_back(ResultOf(planned.job)), *lack);
   }
   plan.jobs = std::move(possible);
 }
@@ -92,4 +92,4 @@ Plan MakePlan(const std::vector<const Entry*>& entries, const std::vector<Behavi
   return plan;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

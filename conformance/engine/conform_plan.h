@@ -12,11 +12,11 @@
 #include "conformance/runner.h"
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct PlannedJob {
-  conformance::Job job;
-  const conformance::Entry* entry = nullptr;
+  Job job;
+  const Entry* entry = nullptr;
   BackendHost* host = nullptr;
 };
 
@@ -35,10 +35,10 @@ struct Plan {
 };
 
 // The behaviours that have jobs on this host, each of them once.
-std::vector<const conformance::Entry*> EntriesOf(const Plan& plan, const BackendHost& host);
+std::vector<const Entry*> EntriesOf(const Plan& plan, const BackendHost& host);
 
 // The host's jobs of one seed, which is counted from 0.
-conformance::JobScheduler::Jobs JobsOf(const Plan& plan, const BackendHost& host, int seed);
+JobScheduler::Jobs JobsOf(const Plan& plan, const BackendHost& host, int seed);
 
 // Removes the jobs that the host's cluster cannot run, and appends their results to the settled ones. Once
 // `is_stopped`, all further jobs stay.
@@ -50,7 +50,7 @@ struct SeedRange {
 };
 
 // Seeds vary simulated worlds; on real ones each behaviour runs once a seed all the same, as asked.
-Plan MakePlan(const std::vector<const conformance::Entry*>& entries,
-              const std::vector<conformance::Behaviour>& behaviours, const Hosts& hosts, SeedRange seeds);
+Plan MakePlan(const std::vector<const Entry*>& entries, const std::vector<Behaviour>& behaviours, const Hosts& hosts,
+              SeedRange seeds);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

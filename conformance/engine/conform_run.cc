@@ -8,7 +8,7 @@
 #include "reference/containers/kernel/interruption.h"
 #include "reports/conformance_claim.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using fixtures::Backend;
@@ -123,9 +123,9 @@ void ConformRun::RunJobs(BackendHost& host) {
   const auto is_known_bug = [this](const reports::TestResult& result) { return recorder_->IsKnownBug(result); };
   Schedule schedule =
       host.MakeSchedule({plan_, tests_.entries, options_.jobs, {is_known_bug, [this] { recorder_->Checkpoint(); }}});
-  conformance::JobScheduler& scheduler = *schedule.scheduler;
+  JobScheduler& scheduler = *schedule.scheduler;
   schedule.pool.deadline = options_.job_timeout;
-  JobPool pool(env_, schedule.pool);
+  fixtures::JobPool pool(env_, schedule.pool);
   const bool has_jobs = std::ranges::contains(plan_.jobs, &host, &PlannedJob::host);
   int seed = 0;
   const auto next = [&] {
@@ -139,12 +139,12 @@ void ConformRun::RunJobs(BackendHost& host) {
     return job;
   };
   const auto work = [this](size_t job) { return RunAndPrint(plan_.At(job)); };
-  const auto take = [&](size_t job, JobEnd end) {
+  const auto take = [&](size_t job, fixtures::JobEnd end) {
     auto result = scheduler.Judge(job, ReportOfEnd(plan_.At(job).job, std::move(end)));
     if (result) recorder_->Take(job, std::move(*result));
     if (!recorder_->aborted().empty()) pool.Stop();
   };
-  const auto run = [&](const conformance::JobScheduler::Jobs& jobs) {
+  const auto run = [&](const JobScheduler::Jobs& jobs) {
     scheduler.Add(jobs);
     return !IsStopped() && pool.Run(next, work, take) && !scheduler.has_outage();
   };
@@ -191,4 +191,4 @@ bool ConformRun::IsStopped() {
   return !recorder_->aborted().empty();
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -13,7 +13,7 @@
 #include "conformance/engine/selected_tests.h"
 #include "fixtures/host/processes/job_pool.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // Call either Run or DryRun, once. The clusters that the run has started stop when it is destroyed, so that the caller
 // can show the verdict first. Each test runs in a fork of this process.
@@ -53,7 +53,7 @@ class ConformRun {
   Plan plan_;
   runtime::posix::PosixEnv env_{{.name = "kubeproof"}};
   std::optional<RunRecorder> recorder_;
-  JobPool* pool_ = nullptr;  // while jobs run
+  fixtures::JobPool* pool_ = nullptr;  // while jobs run
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

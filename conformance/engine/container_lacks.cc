@@ -1,6 +1,6 @@
 #include "conformance/engine/container_lacks.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 std::optional<std::string> LackOfContainers(std::string_view behaviour, const ContainerKind& kind) {
   if (kind.traced && behaviour == "pods/kernel/settings-are-the-pods-own")
@@ -12,4 +12,4 @@ std::optional<std::string> LackOfContainers(std::string_view behaviour, const Co
   return std::nullopt;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

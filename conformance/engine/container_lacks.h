@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct ContainerKind {
   bool traced = false;  // without namespaces, see reference/containers/traced/tracer.h
@@ -15,4 +15,4 @@ struct ContainerKind {
 // Why none can; nothing for all other behaviours.
 std::optional<std::string> LackOfContainers(std::string_view behaviour, const ContainerKind& kind);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 TEST(LackOfContainers, IsThatOfTheirKind) {
@@ -24,4 +24,4 @@ TEST(LackOfContainers, IsThatOfTheirKind) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

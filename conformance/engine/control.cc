@@ -35,7 +35,7 @@ std::set<std::string> AssertionsOf(const Ending& ending) {
   for (const std::string_view line : Split(message, '\n')) {
     if (line.starts_with("rule: ") || line.starts_with("this rule does not hold: ")) return {std::string(line)};
     if (line.starts_with("self: ") || line.starts_with("shrunk in ") || line.starts_with("not shrunk: ")) continue;
-    assertions.insert(cli::WithoutVolatileWords(line.substr(0, std::min(line.find(", got "), line.find(": refused")))));
+    assertions.insert(WithoutVolatileWords(line.substr(0, std::min(line.find(", got "), line.find(": refused")))));
   }
   return assertions;
 }
@@ -43,7 +43,7 @@ std::set<std::string> AssertionsOf(const Ending& ending) {
 std::vector<std::string> OwnSteps(const reports::TestResult& result) {
   std::vector<std::string> steps;
   for (const reports::Step& step : result.steps) {
-    if (step.detail.empty()) steps.push_back(cli::WithoutVolatileWords(step.text));
+    if (step.detail.empty()) steps.push_back(WithoutVolatileWords(step.text));
   }
   return steps;
 }
@@ -71,7 +71,7 @@ class ControlRun {
       : job_(std::move(job)), entry_(entry), observed_(observed) {
     const int64_t last = std::min(release, MinorRelease(entry.until).value_or(kNewestRelease));
     world_.release = static_cast<int>(std::clamp<int64_t>(last, kOldestRelease, kNewestRelease));
-    world_.tls = cli::TlsChoice::kNever;
+    world_.tls = TlsChoice::kNever;
     job_.exact_messages = false;
     SetActiveMutant("");
     job_.settings.image = {.is_named = job_.settings.image.is_named};
@@ -116,7 +116,7 @@ class ControlRun {
   }
 
   Ending Play(const Surroundings& surroundings, Imitation::Options options) const {
-    const auto world = fixtures::StartCluster<fixtures::SimCluster>(cli::SimOptions(world_, entry_, job_));
+    const auto world = fixtures::StartCluster<fixtures::SimCluster>(SimOptions(world_, entry_, job_));
     CHECK(world.ok()) << world.status().message();
     options.mark = job_.settings.mark;
     Imitation cluster(**world, surroundings, options);
@@ -148,7 +148,7 @@ class ControlRun {
   Job job_;
   const Entry& entry_;
   const Ending& observed_;
-  cli::ClusterShape world_;
+  ClusterShape world_;
 };
 
 }  // namespace

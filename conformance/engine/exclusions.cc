@@ -8,7 +8,7 @@
 #include "conformance/guest/refusal.h"
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using conformance::Entry;
@@ -21,7 +21,7 @@ constexpr Duration kCompleteRehearsal = 10min;
 bool IsAboutLevels(const Entry& entry) {
   return entry.id.starts_with("pods/standards/") || entry.id == "properties/admission/pod-security";
 }
-bool HasFixedLevel(const ClusterShape& shape) { return shape.namespace_labels.Has(conformance::kEnforceLabel); }
+bool HasFixedLevel(const ClusterShape& shape) { return shape.namespace_labels.Has(kEnforceLabel); }
 
 std::optional<reports::Lack> LackOfLevel(const Entry& entry, const Demands& demands, const SurveyFindings& findings) {
   for (const std::string& level : demands.levels) {
@@ -45,7 +45,7 @@ std::optional<reports::Lack> LackOfRights(const Demands& demands, const Permissi
   }
   if (lacking.empty()) return std::nullopt;
   lacking.erase(std::unique(lacking.begin(), lacking.end()), lacking.end());
-  return conformance::MissingPermission(" may not " + Join(lacking, ", "));
+  return MissingPermission(" may not " + Join(lacking, ", "));
 }
 
 }  // namespace
@@ -100,4 +100,4 @@ Exclusions FindExclusions(fixtures::Cluster& cluster, const std::vector<const En
   return exclusions;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

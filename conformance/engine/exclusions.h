@@ -10,7 +10,7 @@
 #include "conformance/engine/backend_host.h"
 #include "conformance/engine/release_survey.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct Exclusions {
   std::map<std::string, reports::Lack> reasons;  // by ID
@@ -26,11 +26,11 @@ struct SurveyFindings {
 };
 
 // Whether the test expects Pod Security to judge the user's pods.
-bool NeedsPodSecurity(const conformance::Entry& entry);
+bool NeedsPodSecurity(const Entry& entry);
 
 // Rehearses the tests if their requests matter: for a user who is no administrator, and on a cluster that lacks an API
 // or refuses a level.
-Exclusions FindExclusions(fixtures::Cluster& cluster, const std::vector<const conformance::Entry*>& entries,
+Exclusions FindExclusions(fixtures::Cluster& cluster, const std::vector<const Entry*>& entries,
                           const SurveyFindings& findings);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -4,28 +4,28 @@
 #include "chaos/experiments/runner/experiment_run.h"
 #include "conformance/engine/backend_host.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 using reports::Outcome;
 
 Status ReadExperimentOf(const ClusterShape& shape, std::optional<chaos::Experiment>& experiment) {
   if (shape.experiment.empty()) return Status::Ok();
-  auto read = ReadExperiment(shape.experiment);
+  auto read = chaos::ReadExperiment(shape.experiment);
   if (!read.ok()) return read.status();
   experiment = *std::move(read);
   return Status::Ok();
 }
 
 reports::TestResult RunUnderExperiment(const chaos::Experiment& experiment, fixtures::Cluster& cluster,
-                                       chaos::BrokenApi* api, const conformance::Job& job) {
+                                       chaos::BrokenApi* api, const Job& job) {
   if (const Status able = chaos::CheckExperiment(experiment, cluster); !able.ok()) {
-    reports::TestResult result = conformance::ResultOf(job);
+    reports::TestResult result = ResultOf(job);
     result.outcome = Outcome::kNotApplicable;
     result.message = able.message();
     return result;
   }
   chaos::ExperimentRounds rounds(cluster, experiment, api, StableHash(job.behaviour.name(), job.seed) ^ job.salt);
-  conformance::Disturbance disturbance;
+  Disturbance disturbance;
   disturbance.gate.settle = [&] { return rounds.Settle(); };
   disturbance.gate.spare = [](std::string_view) {};
   disturbance.gate.overlapped = [&](Time since) { return rounds.Overlapped(since); };
@@ -34,7 +34,7 @@ reports::TestResult RunUnderExperiment(const chaos::Experiment& experiment, fixt
   disturbance.begin = [&] { rounds.Start(); };
   disturbance.end = [&] { return rounds.Settle(); };
   disturbance.log = [&] { return rounds.log(); };
-  reports::TestResult result = conformance::RunJob(job, cluster, disturbance);
+  reports::TestResult result = RunJob(job, cluster, disturbance);
   if (result.outcome == Outcome::kPass && rounds.effects() == 0) {
     result.outcome = Outcome::kInconclusive;
     result.message = "no fault had an effect during the test";
@@ -42,4 +42,4 @@ reports::TestResult RunUnderExperiment(const chaos::Experiment& experiment, fixt
   return result;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,7 +6,7 @@
 
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using reports::Exploration;
@@ -92,4 +92,4 @@ void QualifyByExplorations(const reports::RunRecord& run, reports::Claim& claim)
   }
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,7 +6,7 @@
 
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // By the ID of the behaviour. An option counts as never generated if no seed has generated it. Options inside an unused
 // field are left out.
@@ -18,4 +18,4 @@ std::string DescribeExplorations(const reports::RunRecord& run, bool verbose);
 // Adds the limits: options that were never generated, and known contradictions that trials have met.
 void QualifyByExplorations(const reports::RunRecord& run, reports::Claim& claim);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -5,7 +5,7 @@
 
 #include "reports/failed_checks.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 constexpr std::string_view kStatusCodes[] = {"200", "201", "202", "400", "401", "403", "404", "405", "406", "409",
@@ -72,4 +72,4 @@ std::string CauseOf(const reports::TestResult& result, std::string_view message)
   return cause;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

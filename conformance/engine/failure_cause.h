@@ -6,7 +6,7 @@
 
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // The text without its generated names, addresses, counts and times. HTTP status codes stay.
 std::string WithoutVolatileWords(std::string_view text);
@@ -15,4 +15,4 @@ std::string WithoutVolatileWords(std::string_view text);
 // result's message as the test gave it.
 std::string CauseOf(const reports::TestResult& result, std::string_view message);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

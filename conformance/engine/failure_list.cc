@@ -16,7 +16,7 @@
 #include "reports/run_findings.h"
 #include "reports/runs/run_folder.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using reports::Outcome;
@@ -33,7 +33,7 @@ std::string ListObstacles(const RunRecord& run) {
   for (const TestResult& result : run.results) {
     if (result.outcome != Outcome::kInconclusive) continue;
     const std::string& reason = result.message;
-    const size_t own = reason.find(conformance::kMayBeWhy);  // the test's own message differs for each
+    const size_t own = reason.find(kMayBeWhy);  // the test's own message differs for each
     ++counts[reason.substr(0, std::min({own, reason.find('\n'), kShownColumns}))];
   }
   std::vector<std::pair<int, std::string>> reasons;
@@ -73,11 +73,11 @@ reports::Findings ConformanceFindings(const RunRecord& run, const std::string& d
       finding.actual = exploration.actual;
       finding.cause = result.id + ": " + std::string(Split(result.message + "\n", '\n')[1]);
       finding.evidence.insert(finding.evidence.begin(),
-                              "counterexample: " + directory + "/" + CounterexampleName(result));
+                              "counterexample: " + directory + "/" + reports::CounterexampleName(result));
     }
     findings.push_back(std::move(finding));
   }
   return findings;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -5,7 +5,7 @@
 
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // The components that do not work, and then the tests that failed. Those of one area with the same words share a cause.
 reports::Findings ConformanceFindings(const reports::RunRecord& run, const std::string& directory = ".");
@@ -13,4 +13,4 @@ reports::Findings ConformanceFindings(const reports::RunRecord& run, const std::
 // Lines about what prevented verdicts, the most frequent reason first.
 std::string ListObstacles(const reports::RunRecord& run);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,7 +6,7 @@
 #include "conformance/engine/backend_host.h"
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 void NoteFaults(const chaos::Nemesis& nemesis, reports::TestResult& result) {
   for (const auto& [name, tally] : nemesis.tallies()) {
@@ -57,4 +57,4 @@ std::string FaultTally::Table() const {
   return text;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

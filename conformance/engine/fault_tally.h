@@ -7,7 +7,7 @@
 #include "chaos/faults/nemesis.h"
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // Adds to the timeline how often each fault was injected, and how often it had an effect.
 void NoteFaults(const chaos::Nemesis& nemesis, reports::TestResult& result);
@@ -33,4 +33,4 @@ class FaultTally {
   std::map<std::string, Tally> effects_;
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -7,14 +7,14 @@
 #include "reports/conformance_claim.h"
 #include "reports/literal_text.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Obj;
 using api::Value;
 using conformance::CheckOutcome;
 using conformance::HealthReport;
-using Row = std::pair<std::string, conformance::NodeChecks>;
+using Row = std::pair<std::string, NodeChecks>;
 
 constexpr size_t kTerminalRows = 10;
 
@@ -34,7 +34,7 @@ std::vector<Row> RowsOf(const HealthReport& health) {
 
 std::vector<std::string> ColumnsOf(const std::vector<Row>& rows) {
   std::vector<std::string> columns;
-  for (const char* check : conformance::kNodeChecks) {
+  for (const char* check : kNodeChecks) {
     if (std::ranges::any_of(rows, [&](const Row& row) { return row.second.contains(check); }))
       columns.emplace_back(check);
   }
@@ -58,7 +58,7 @@ std::string LegendOf(const std::vector<std::string>& columns) {
     if (std::ranges::count(columns, column) > 0) text += std::string("; ") + column + ": " + meaning;
   }
   std::vector<std::string> absent;
-  for (const std::string check : conformance::kNodeChecks) {
+  for (const std::string check : kNodeChecks) {
     if (check != "reach" && std::ranges::count(columns, check) == 0) absent.push_back(check);
   }
   return text + ")\n" + (absent.empty() ? "" : "checked on no node: " + Join(absent, ", ") + "\n");
@@ -111,7 +111,7 @@ std::string HealthFields(const HealthReport& health) {
     nodes.push_back(Obj({{"name", name}, {"checks", outcomes}}));
   }
   std::vector<Value> routes;
-  for (const conformance::RouteTotals& each : health.routes) {
+  for (const RouteTotals& each : health.routes) {
     routes.push_back(Obj({{"route", each.route},
                           {"paths", each.paths},
                           {"dead_paths", each.dead_paths},
@@ -128,7 +128,7 @@ std::string HealthFields(const HealthReport& health) {
 
 reports::Findings HealthFindings(const HealthReport& health) {
   reports::Findings findings;
-  for (const conformance::HealthWarning& warning : health.warnings) {
+  for (const HealthWarning& warning : health.warnings) {
     findings.push_back({.rule = std::string(reports::kOutagePrefix) + warning.component,
                         .severity = reports::Severity::kRisk,
                         .message = warning.text,
@@ -138,4 +138,4 @@ reports::Findings HealthFindings(const HealthReport& health) {
   return findings;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,15 +6,15 @@
 #include "conformance/guest/health_check.h"
 #include "reports/finding.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // A table of the nodes and their checks, and a line about what was covered. Failed nodes come first.
-std::string HealthTable(const conformance::HealthReport& health);
+std::string HealthTable(const HealthReport& health);
 
 // A JSON object with the member "health".
-std::string HealthFields(const conformance::HealthReport& health);
+std::string HealthFields(const HealthReport& health);
 
 // The warnings, as risks.
-reports::Findings HealthFindings(const conformance::HealthReport& health);
+reports::Findings HealthFindings(const HealthReport& health);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

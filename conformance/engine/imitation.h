@@ -12,7 +12,7 @@
 
 namespace kp::conformance {
 
-class Imitation : public cli::RecordingCluster {
+class Imitation : public RecordingCluster {
  public:
   struct Options {
     std::string mark = {};

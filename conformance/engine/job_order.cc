@@ -6,12 +6,12 @@
 
 #include "fixtures/backends/cluster/waiting.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using fixtures::Backend;
 
-class JobOrder : public conformance::JobScheduler {
+class JobOrder : public JobScheduler {
  public:
   explicit JobOrder(std::function<std::string(size_t)> key) : key_(std::move(key)) {}
 
@@ -46,11 +46,11 @@ class JobOrder : public conformance::JobScheduler {
 
 Schedule BackendHost::MakeSchedule(const ScheduleRequest& request) { return InPlanOrder(request, *this); }
 
-Schedule InPlanOrder(const ScheduleRequest& request, const BackendHost& host, SharedStart shared) {
+Schedule InPlanOrder(const ScheduleRequest& request, const BackendHost& host, fixtures::SharedStart shared) {
   constexpr int64_t kBatchesPerWorker = 4;
   // Simulated time is all work, while in real time a test mostly waits.
   const bool is_simulated = host.backend() == Backend::kSim;
-  const int workers = request.workers > 0 ? request.workers : (is_simulated ? 1 : 4) * Cores();
+  const int workers = request.workers > 0 ? request.workers : (is_simulated ? 1 : 4) * fixtures::Cores();
   const int64_t jobs = std::ranges::count(request.plan.jobs, &host, &PlannedJob::host) * request.plan.seeds;
   const auto order = std::make_shared<JobOrder>(std::move(shared.key));
   shared.key = [order](size_t job) { return order->KeyOf(job); };
@@ -62,8 +62,7 @@ Schedule InPlanOrder(const ScheduleRequest& request, const BackendHost& host, Sh
            .shared = std::move(shared)}};
 }
 
-Schedule AtPaceOf(const std::shared_ptr<conformance::GuestRun>& guest, const ScheduleRequest& request,
-                  const BackendHost& host) {
+Schedule AtPaceOf(const std::shared_ptr<GuestRun>& guest, const ScheduleRequest& request, const BackendHost& host) {
   constexpr int kWorkers = 14;  // The cluster sets the pace, not this machine.
   guest->Begin(EntriesOf(request.plan, host), request.selection, request.hooks);
   if (guest->has_outage()) request.hooks.save_results();
@@ -72,18 +71,17 @@ Schedule AtPaceOf(const std::shared_ptr<conformance::GuestRun>& guest, const Sch
     return guest->Poll();
   };
   // Some tests on local processes start clusters of their own.
-  const int workers = kWorkers + (host.backend() == Backend::kProcess ? 2 * Cores() : 0);
+  const int workers = kWorkers + (host.backend() == Backend::kProcess ? 2 * fixtures::Cores() : 0);
   return {guest, {.workers = request.workers > 0 ? request.workers : workers, .poll = poll}};
 }
 
-ClusterFacts WithHealth(ClusterFacts facts, const std::shared_ptr<conformance::GuestRun>& guest,
-                        const BackendHost& host) {
+ClusterFacts WithHealth(ClusterFacts facts, const std::shared_ptr<GuestRun>& guest, const BackendHost& host) {
   if (guest == nullptr) return facts;
   facts.outages = guest->Outages(host.name());
-  facts.is_blocked = [guest](const conformance::Entry& entry) { return guest->IsBlocked(entry); };
+  facts.is_blocked = [guest](const Entry& entry) { return guest->IsBlocked(entry); };
   facts.health = guest->health();
   facts.load = guest->summary();
   return facts;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -5,7 +5,7 @@
 #include "reference/api/codecs/json.h"
 #include "reports/render.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using conformance::JobReport;
@@ -42,8 +42,8 @@ std::string RunAndPrint(const PlannedJob& planned) {
          reports::RenderJson(envelope);
 }
 
-JobReport ReportOfEnd(const conformance::Job& job, JobEnd end) {
-  if (end.kind == JobEnd::Kind::kDone) {
+JobReport ReportOfEnd(const Job& job, fixtures::JobEnd end) {
+  if (end.kind == fixtures::JobEnd::Kind::kDone) {
     if (std::optional<JobReport> report = ParseReport(end.output)) {
       report->result.duration = end.duration;
       return *std::move(report);
@@ -52,15 +52,15 @@ JobReport ReportOfEnd(const conformance::Job& job, JobEnd end) {
   }
   JobReport ended;
   ended.crashed = true;
-  ended.result = conformance::ResultOf(job);
+  ended.result = ResultOf(job);
   ended.result.outcome = reports::Outcome::kFail;
   ended.result.duration = end.duration;
   std::string words = end.stderr_tail;
   if (words.size() > kShownStderr) words.erase(0, words.size() - kShownStderr);
-  ended.was_killed = ended.result.timed_out = end.kind == JobEnd::Kind::kTimedOut;
-  const char* what = end.kind == JobEnd::Kind::kTimedOut ? "timed out: " : "crashed: ";
+  ended.was_killed = ended.result.timed_out = end.kind == fixtures::JobEnd::Kind::kTimedOut;
+  const char* what = end.kind == fixtures::JobEnd::Kind::kTimedOut ? "timed out: " : "crashed: ";
   ended.result.message = what + end.reason + (words.empty() ? "" : "\n" + words);
   return ended;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

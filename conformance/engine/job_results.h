@@ -7,12 +7,12 @@
 #include "fixtures/host/processes/job_pool.h"
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // In the worker: runs the job, and returns its report as text.
 std::string RunAndPrint(const PlannedJob& planned);
 
 // In the parent. A job that has sent no report has failed, with its last words.
-conformance::JobReport ReportOfEnd(const conformance::Job& job, JobEnd end);
+JobReport ReportOfEnd(const Job& job, fixtures::JobEnd end);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

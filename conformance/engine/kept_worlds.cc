@@ -5,7 +5,7 @@
 
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 Result<std::vector<KeptWorld>> ParseWorlds(std::string_view text) {
   std::vector<KeptWorld> worlds;
@@ -26,11 +26,11 @@ Result<std::vector<KeptWorld>> ParseWorlds(std::string_view text) {
   return worlds;
 }
 
-Plan PlanWorlds(const std::vector<KeptWorld>& worlds, const std::vector<const conformance::Entry*>& entries,
-                const std::vector<conformance::Behaviour>& behaviours, const Hosts& hosts) {
+Plan PlanWorlds(const std::vector<KeptWorld>& worlds, const std::vector<const Entry*>& entries,
+                const std::vector<Behaviour>& behaviours, const Hosts& hosts) {
   Plan plan;
   for (const KeptWorld& world : worlds) {
-    const auto entry = std::ranges::find(entries, world.id, &conformance::Entry::id);
+    const auto entry = std::ranges::find(entries, world.id, &Entry::id);
     if (entry == entries.end()) continue;
     Plan one = MakePlan({*entry}, behaviours, hosts, {world.seed, 1});
     std::ranges::move(one.jobs, std::back_inserter(plan.jobs));
@@ -39,4 +39,4 @@ Plan PlanWorlds(const std::vector<KeptWorld>& worlds, const std::vector<const co
   return plan;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -7,7 +7,7 @@
 
 #include "conformance/engine/conform_plan.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct KeptWorld {
   std::string id;
@@ -18,7 +18,7 @@ struct KeptWorld {
 Result<std::vector<KeptWorld>> ParseWorlds(std::string_view text);
 
 // Each world with its own seed alone. `entries` has those that were selected; worlds of others are left out.
-Plan PlanWorlds(const std::vector<KeptWorld>& worlds, const std::vector<const conformance::Entry*>& entries,
-                const std::vector<conformance::Behaviour>& behaviours, const Hosts& hosts);
+Plan PlanWorlds(const std::vector<KeptWorld>& worlds, const std::vector<const Entry*>& entries,
+                const std::vector<Behaviour>& behaviours, const Hosts& hosts);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -10,7 +10,7 @@
 #include "conformance/catalogue.h"
 #include "fixtures/host/files/whole_file.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using Json = nlohmann::ordered_json;
@@ -56,7 +56,7 @@ Result<KillMatrix> ParseKillMatrix(const std::string& text) {
 }
 
 std::optional<KillMatrix> ReadKillMatrix() {
-  const Result<std::string> text = ReadFile(kFile);
+  const Result<std::string> text = fixtures::ReadFile(kFile);
   if (!text.ok()) return std::nullopt;
   Result<KillMatrix> matrix = ParseKillMatrix(*text);
   if (!matrix.ok()) return std::nullopt;
@@ -75,7 +75,7 @@ Status SaveKillMatrix(const KillMatrix& matrix) {
   }
   std::error_code ignored;  // the write says whether there is a folder
   std::filesystem::create_directories("runs", ignored);
-  return WriteFile(kFile, PrintKillMatrixJson(all));
+  return fixtures::WriteFile(kFile, PrintKillMatrixJson(all));
 }
 
 std::set<std::string> Killers(const KillMatrix& matrix) {
@@ -86,14 +86,13 @@ std::set<std::string> Killers(const KillMatrix& matrix) {
 
 std::vector<std::string> Unproven(const KillMatrix& matrix) {
   std::set<std::string_view> tested;
-  for (const conformance::Behaviour& behaviour : conformance::RegisteredBehaviours()) tested.insert(behaviour.id);
+  for (const Behaviour& behaviour : RegisteredBehaviours()) tested.insert(behaviour.id);
   const std::set<std::string> killers = Killers(matrix);
   std::vector<std::string> unproven;
-  for (const auto& [id, entry] : conformance::BuiltinCatalogue().entries) {
-    if (entry.level == conformance::Level::kMust && tested.contains(id) && !killers.contains(id))
-      unproven.push_back(id);
+  for (const auto& [id, entry] : BuiltinCatalogue().entries) {
+    if (entry.level == Level::kMust && tested.contains(id) && !killers.contains(id)) unproven.push_back(id);
   }
   return unproven;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

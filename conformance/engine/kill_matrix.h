@@ -9,7 +9,7 @@
 
 #include "reference/base/status.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct MutantRow {
   std::string name;
@@ -44,4 +44,4 @@ std::set<std::string> Killers(const KillMatrix& matrix);
 // Each `must` of the catalogue that has a test, and no mutant that fails it.
 std::vector<std::string> Unproven(const KillMatrix& matrix);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

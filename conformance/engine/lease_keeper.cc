@@ -16,7 +16,7 @@
 #include "reference/containers/kernel/interruption.h"
 #include "reports/reason.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 [[noreturn]] void KeepLease(const std::string& mark, const LeaseKeeper::Connect& connect, std::atomic<bool>& was_held) {
@@ -83,4 +83,4 @@ reports::TestResult LeaseKeeper::Checked(reports::TestResult result, fixtures::C
   return result;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

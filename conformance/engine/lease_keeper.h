@@ -12,7 +12,7 @@
 #include "fixtures/backends/cluster/remote_cluster.h"
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 class LeaseKeeper {
  public:
@@ -41,4 +41,4 @@ class LeaseKeeper {
   pid_t child_ = 0;                        // 0 once it has ended
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -8,7 +8,7 @@
 #include "conformance/engine/backend_host.h"
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using reports::Lack;
@@ -25,16 +25,16 @@ constexpr char kWaysToTheImage[] = R"(make the test image available to the nodes
 bool Says(std::string_view text, std::string_view words) { return text.find(words) != std::string_view::npos; }
 
 // A flag is named only if nothing else stands in the way of the behaviour.
-Lack ReasonWithFlags(const reports::TestResult& result, const conformance::Capabilities& offers) {
-  const auto& entries = conformance::BuiltinCatalogue().entries;
+Lack ReasonWithFlags(const reports::TestResult& result, const Capabilities& offers) {
+  const auto& entries = BuiltinCatalogue().entries;
   const auto found = entries.find(result.id);
   bool is_slow = result.lacking == "fast-time";
   bool is_disruptive = result.lacking == "disruption";
   if (!is_slow && !is_disruptive) return {result.reason, result.message, result.lacking};
   if (found != entries.end() && !offers.empty()) {
-    conformance::Capabilities with_flags = offers;
+    Capabilities with_flags = offers;
     with_flags["fast-time"] = with_flags["disruption"] = 1;
-    if (const auto other = conformance::NotApplicable(found->second, "remote", with_flags)) return *other;
+    if (const auto other = NotApplicable(found->second, "remote", with_flags)) return *other;
     is_slow = Needed(found->second, "fast-time") > 0 && !offers.contains("fast-time");
     is_disruptive = Needed(found->second, "disruption") > 0 && !offers.contains("disruption");
   }
@@ -140,4 +140,4 @@ std::string LeftOut(const std::vector<reports::TestResult>& settled, const LeftO
   return text;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

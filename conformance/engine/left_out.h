@@ -7,14 +7,14 @@
 #include "conformance/selection.h"
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct LeftOutOptions {
-  conformance::Capabilities offers = {};  // of the cluster, with the run's flags
-  std::string more_nodes = {};            // the way to more nodes that take test pods
+  Capabilities offers = {};     // of the cluster, with the run's flags
+  std::string more_nodes = {};  // the way to more nodes that take test pods
 };
 
 // Lines that begin with "left out: ", the most frequent reason first.
 std::string LeftOut(const std::vector<reports::TestResult>& settled, const LeftOutOptions& options = {});
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

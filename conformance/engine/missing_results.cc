@@ -6,7 +6,7 @@
 
 #include "reports/conformance_claim.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using reports::RunRecord;
@@ -15,8 +15,8 @@ constexpr char kUnfinished[] = "the run ended before this test could finish";
 
 }  // namespace
 
-void AddUnplanned(const std::vector<const conformance::Entry*>& entries, RunRecord& run) {
-  for (const conformance::Entry* entry : entries) {
+void AddUnplanned(const std::vector<const Entry*>& entries, RunRecord& run) {
+  for (const Entry* entry : entries) {
     for (const std::string& backend : run.backends) {
       run.results.push_back({.id = entry->id, .backend = backend, .seed = run.seed, .message = kUnfinished});
     }
@@ -28,7 +28,7 @@ void AddUnfinished(const Plan& plan, const std::vector<int>& ended, RunRecord& r
   for (size_t i = 0; i < plan.jobs.size(); ++i) {
     const int seeds = ended.empty() ? 0 : ended[i];
     if (seeds == plan.seeds) continue;
-    reports::TestResult result = conformance::ResultOf(plan.At(i + static_cast<size_t>(seeds) * plan.jobs.size()).job);
+    reports::TestResult result = ResultOf(plan.At(i + static_cast<size_t>(seeds) * plan.jobs.size()).job);
     const BackendHost* host = plan.jobs[i].host;
     if (!facts.contains(host)) facts[host] = host->Facts();
     result.message =
@@ -56,4 +56,4 @@ void AddOutage(reports::TestResult outage, RunRecord& run) {
   run.results.push_back(std::move(outage));
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,10 +6,10 @@
 
 #include "conformance/engine/conform_plan.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // For a run that has ended before it had a plan.
-void AddUnplanned(const std::vector<const conformance::Entry*>& entries, reports::RunRecord& run);
+void AddUnplanned(const std::vector<const Entry*>& entries, reports::RunRecord& run);
 // One result for each test, however many of its seeds are left. `ended` has the number of finished seeds of each job,
 // or is empty.
 void AddUnfinished(const Plan& plan, const std::vector<int>& ended, reports::RunRecord& run);
@@ -19,4 +19,4 @@ void AddOutage(reports::TestResult outage, reports::RunRecord& run);
 // By ID, except that outages keep their order, in which causes come before their effects.
 void SortResults(reports::RunRecord& run);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

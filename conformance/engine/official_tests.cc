@@ -7,7 +7,7 @@
 
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 // Of the suite that conformance/catalogue/official.yaml lists.
@@ -18,7 +18,7 @@ std::string_view GroupOf(std::string_view name) { return name.substr(1, name.fin
 
 }  // namespace
 
-std::vector<OfficialTest> OfficialTests(const conformance::Catalogue& catalogue) {
+std::vector<OfficialTest> OfficialTests(const Catalogue& catalogue) {
   std::map<std::string, std::vector<std::string>, std::less<>> covering;
   for (const auto& [id, entry] : catalogue.entries) {
     for (const std::string& name : entry.maps_to) covering[name].push_back(id);
@@ -62,4 +62,4 @@ std::string OfficialTestsAsJson(const std::vector<OfficialTest>& tests) {
   return nlohmann::ordered_json{{"release", kOfficialRelease}, {"official", std::move(list)}}.dump(2) + "\n";
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,7 +6,7 @@
 
 #include "conformance/catalogue.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct OfficialTest {
   std::string name;
@@ -15,10 +15,10 @@ struct OfficialTest {
 };
 
 // In the order of their names.
-std::vector<OfficialTest> OfficialTests(const conformance::Catalogue& catalogue);
+std::vector<OfficialTest> OfficialTests(const Catalogue& catalogue);
 
 // A line for each, and how many are covered, for all and for each group of authors.
 std::string OfficialTestsAsText(const std::vector<OfficialTest>& tests);
 std::string OfficialTestsAsJson(const std::vector<OfficialTest>& tests);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

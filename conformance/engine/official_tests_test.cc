@@ -3,11 +3,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 TEST(OfficialTests, NamesWhatCoversThemAndWhatTheOthersNeed) {
-  conformance::Catalogue catalogue;
+  Catalogue catalogue;
   catalogue.official = {{"[sig-a] one", ""}, {"[sig-a] two", "webhooks"}, {"[sig-b] three", "volumes"}};
   catalogue.entries["x/y/first"].maps_to = {"[sig-a] one", "[sig-b] three"};
   catalogue.entries["x/y/second"].maps_to = {"[sig-a] one"};
@@ -23,4 +23,4 @@ TEST(OfficialTests, NamesWhatCoversThemAndWhatTheOthersNeed) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,7 +6,7 @@
 #include "reference/apiserver/rest/request_info.h"
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 constexpr char kRbacGroup[] = "rbac.authorization.k8s.io";
@@ -89,4 +89,4 @@ std::vector<Permission> ImpliedBy(const Permission& permission) {
   return {};
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // In a Permission, this stands for any namespace that a test creates.
 inline constexpr std::string_view kTestNamespace = "(test)";
@@ -38,4 +38,4 @@ ApiRequest ParseApiRequest(std::string_view method, std::string_view target, std
 // The further permissions that an API server may check during such a request, depending on its content.
 std::vector<Permission> ImpliedBy(const Permission& permission);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

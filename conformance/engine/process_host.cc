@@ -19,7 +19,7 @@
 #include "reference/containers/kernel/cgroup.h"
 #include "reference/containers/kernel/interruption.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 using chaos::FaultKind;
 using conformance::Capabilities;
@@ -74,11 +74,11 @@ class ProcessHost : public BackendHost {
     const auto has_own_cluster = [this](const Entry& entry) {
       return NeedsOwnCluster(entry) || NeedsMoreFamilies(entry);
     };
-    guest_ = std::make_shared<conformance::GuestRun>(*shared_, shared_settings_,
-                                                     conformance::GuestOptions{.interrupted = containers::IsInterrupted,
-                                                                               .is_disposable = true,
-                                                                               .has_own_cluster = has_own_cluster,
-                                                                               .most_own_clusters = 4 * StartSlots()});
+    guest_ = std::make_shared<GuestRun>(*shared_, shared_settings_,
+                                        GuestOptions{.interrupted = containers::IsInterrupted,
+                                                     .is_disposable = true,
+                                                     .has_own_cluster = has_own_cluster,
+                                                     .most_own_clusters = 4 * StartSlots()});
     return Status::Ok();
   }
   Capabilities Offers(const Entry& entry) const override {
@@ -131,7 +131,7 @@ class ProcessHost : public BackendHost {
   Schedule MakeSchedule(const ScheduleRequest& request) override {
     Schedule schedule = guest_ ? AtPaceOf(guest_, request, *this) : InPlanOrder(request, *this);
     // Each test has its own cluster then, and stock components that restart keep a core busy.
-    if (stock_.any() && !guest_ && request.workers == 0) schedule.pool.workers = Cores();
+    if (stock_.any() && !guest_ && request.workers == 0) schedule.pool.workers = fixtures::Cores();
     // On a busy machine a stock component may lose its Lease and exit. The cluster starts it again only while it is
     // pumped.
     schedule.before_job = [this] {
@@ -140,7 +140,7 @@ class ProcessHost : public BackendHost {
     };
     return schedule;
   }
-  conformance::JobReport Run(const Job& job, const Entry& entry) override {
+  JobReport Run(const Job& job, const Entry& entry) override {
     if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
     if (NeedsOwnCluster(entry) || (NeedsMoreFamilies(entry) && dual_stack_ == nullptr))
       return RunAlone(job, entry, OwnOptionsFor(entry, shape_.members, shape_.nodes));
@@ -153,7 +153,7 @@ class ProcessHost : public BackendHost {
     // The names of an earlier run may still be in use there.
     Job salted = job;
     salted.salt = (*cluster)->env().random().Next();
-    return conformance::RunJob(salted, **cluster);
+    return RunJob(salted, **cluster);
   }
   std::optional<reports::Lack> Lacks(const Entry& entry) override {
     if (stock_.any() && entry.area() == kStoreArea) return "it checks the store and not Kubernetes";
@@ -185,7 +185,8 @@ class ProcessHost : public BackendHost {
   Result<std::unique_ptr<fixtures::ProcessCluster>> StartReady(const Job& job,
                                                                fixtures::ProcessClusterOptions options) const {
     containers::Fd slot;
-    if (stock_.any()) slot = TakeStartSlot(shared_->folder(), StartSlots(), StableHash(job.behaviour.name(), job.seed));
+    if (stock_.any())
+      slot = fixtures::TakeStartSlot(shared_->folder(), StartSlots(), StableHash(job.behaviour.name(), job.seed));
     return fixtures::StartCluster<fixtures::ProcessCluster>(std::move(options));
   }
 
@@ -250,7 +251,7 @@ class ProcessHost : public BackendHost {
     fixtures::ProcessCluster& cluster = **started;
     const auto ingress = OfferIngressFor(entry, cluster);
     if (!ingress.ok()) return SetupFailed(job, ingress.status());
-    if (!shape_.faults || BreaksByItself(entry)) return conformance::RunJob(job, cluster);
+    if (!shape_.faults || BreaksByItself(entry)) return RunJob(job, cluster);
     chaos::NemesisOptions nemesis_options{.seed = StableHash(job.behaviour.name(), job.seed)};
     nemesis_options.schedule.choices = {{FaultKind::kKill}, {FaultKind::kPause}};
     if (stock_.any()) {
@@ -258,13 +259,13 @@ class ProcessHost : public BackendHost {
       nemesis_options.recovery = fixtures::kStockStartTimeout;
     }
     chaos::Nemesis nemesis(cluster, std::move(nemesis_options));
-    conformance::Disturbance disturbance = DisturbanceOf(nemesis);
+    Disturbance disturbance = DisturbanceOf(nemesis);
     for (std::function<bool()>* heal : {&disturbance.gate.settle, &disturbance.end}) {
       *heal = [&, heal_faults = *heal] {
         return heal_faults() && cluster.AwaitStockComponents(fixtures::kStockStartTimeout).ok();
       };
     }
-    TestResult result = conformance::RunJob(job, cluster, disturbance);
+    TestResult result = RunJob(job, cluster, disturbance);
     NoteFaults(nemesis, result);
     return result;
   }
@@ -278,7 +279,7 @@ class ProcessHost : public BackendHost {
     if (!started.ok()) return SetupFailed(job, started.status());
     const auto ingress = OfferIngressFor(entry, **started);
     if (!ingress.ok()) return SetupFailed(job, ingress.status());
-    return cli::RunUnderExperiment(*experiment_, **started, api.get(), job);
+    return RunUnderExperiment(*experiment_, **started, api.get(), job);
   }
 
   fixtures::StockOptions stock_;
@@ -288,12 +289,12 @@ class ProcessHost : public BackendHost {
   std::unique_ptr<fixtures::ProcessCluster> shared_;
   std::unique_ptr<fixtures::ProcessCluster> dual_stack_;
   bool has_tried_dual_stack_ = false;
-  conformance::TestSettings shared_settings_ = settings_;  // Only tests on the shared cluster get a mark.
-  std::shared_ptr<conformance::GuestRun> guest_;           // with stock components
+  TestSettings shared_settings_ = settings_;  // Only tests on the shared cluster get a mark.
+  std::shared_ptr<GuestRun> guest_;           // with stock components
 };
 
 }  // namespace
 
 std::unique_ptr<BackendHost> MakeProcessHost(const ClusterShape& shape) { return std::make_unique<ProcessHost>(shape); }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

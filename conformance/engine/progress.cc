@@ -4,7 +4,7 @@
 
 #include "conformance/engine/watchdog.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 // Lines of a log that nobody watches need not come often.
@@ -44,4 +44,4 @@ void Progress::Finish() {
   line_is_open_ = false;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -5,7 +5,7 @@
 
 #include "reference/base/time.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 class Progress {
  public:
@@ -31,4 +31,4 @@ class Progress {
   int64_t ended_ = 0;
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

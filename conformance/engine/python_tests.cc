@@ -19,7 +19,7 @@
 #include "reports/literal_text.h"
 #include "reports/render.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using conformance::Entry;
@@ -78,11 +78,11 @@ PytestEnd AskPytest(const std::vector<std::string>& arguments, const api::Value&
   return end;
 }
 
-void AddToCatalogue(const reports::BehaviourNote& note, conformance::Catalogue& catalogue) {
+void AddToCatalogue(const reports::BehaviourNote& note, Catalogue& catalogue) {
   if (catalogue.entries.contains(note.id)) return;
-  catalogue.entries.emplace(note.id, conformance::EntryOf(note));
+  catalogue.entries.emplace(note.id, EntryOf(note));
   for (const reports::SourceNote& source : note.sources) {
-    catalogue.sources.try_emplace(source.id, conformance::Source{source.id, source.words, source.page});
+    catalogue.sources.try_emplace(source.id, Source{source.id, source.words, source.page});
   }
 }
 
@@ -92,9 +92,9 @@ class PythonHost : public BackendHost {
       : BackendHost(underlying.backend(), underlying.shape()),
         tests_(tests),
         underlying_(underlying),
-        directory_(Absolute(directory)) {}
+        directory_(fixtures::Absolute(directory)) {}
 
-  conformance::Capabilities Offers(const Entry&) const override { return {}; }
+  Capabilities Offers(const Entry&) const override { return {}; }
   Schedule MakeSchedule(const ScheduleRequest& request) override {
     Schedule schedule = InPlanOrder(request, *this);
     // Tests that are written for pytest may use the same cluster-scoped names.
@@ -102,8 +102,8 @@ class PythonHost : public BackendHost {
     return schedule;
   }
 
-  conformance::JobReport Run(const Job& job, const Entry& entry) override {
-    TestResult result = conformance::ResultOf(job);
+  JobReport Run(const Job& job, const Entry& entry) override {
+    TestResult result = ResultOf(job);
     const ClusterFacts cluster = underlying_.Facts();
     if (cluster.is_blocked(entry)) {
       result.message = "not run, because the cluster is broken";
@@ -174,7 +174,7 @@ Status PythonTests::Collect(const std::vector<std::string>& paths) {
   const Result<reports::RunRecord> notes = reports::ParseJson(api::ToJson((*answer)["notes"]));
   if (!notes.ok())
     return {Code::kUnavailable, "the Python package does not match this binary: " + notes.status().message()};
-  conformance::Catalogue& catalogue = catalogue_.emplace(conformance::BuiltinCatalogue());
+  Catalogue& catalogue = catalogue_.emplace(BuiltinCatalogue());
   for (const reports::BehaviourNote& note : notes->behaviours) AddToCatalogue(note, catalogue);
   for (const api::Value& listed : (*answer)["tests"].items()) {
     Test& test = tests_.emplace_back(Test{{.id = listed["id"].str()}, listed["name"].str(), listed["file"].str()});
@@ -191,7 +191,7 @@ void PythonTests::AddToPlan(const std::vector<const Entry*>& entries, const std:
   for (const auto& host : hosts) own.push_back(std::make_unique<PythonHost>(*this, *host, directory));
   for (const Test& test : tests_) {
     if (std::ranges::count(entries, test.entry.id, &Entry::id) == 0) continue;
-    std::vector<conformance::Behaviour> bodies;
+    std::vector<Behaviour> bodies;
     if (test.entry.untested.empty()) bodies.push_back({.id = test.entry.id, .variant = test.name, .file = test.file});
     Plan part = MakePlan({&test.entry}, bodies, own, seeds);
     for (TestResult& settled : part.settled) {
@@ -227,4 +227,4 @@ void AddPythonEvidence(const reports::RunRecord& run, reports::Claim& claim) {
   claim.Doubt(inconclusive.front()->test + others + " had no verdict: " + inconclusive.front()->message);
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

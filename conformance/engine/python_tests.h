@@ -11,13 +11,13 @@
 #include "conformance/catalogue.h"
 #include "conformance/engine/conform_plan.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 class PythonTests {
  public:
   struct Test {
-    conformance::Entry entry;  // with the backends of this test; `untested` if pytest has skipped its whole file
-    std::string name;          // pytest's node ID
+    Entry entry;       // with the backends of this test; `untested` if pytest has skipped its whole file
+    std::string name;  // pytest's node ID
     std::string file;
   };
 
@@ -26,19 +26,19 @@ class PythonTests {
   Status Collect(const std::vector<std::string>& paths);
 
   // The built-in catalogue, and the behaviours of the tests.
-  const conformance::Catalogue& catalogue() const { return catalogue_ ? *catalogue_ : conformance::BuiltinCatalogue(); }
+  const Catalogue& catalogue() const { return catalogue_ ? *catalogue_ : BuiltinCatalogue(); }
   const std::deque<Test>& tests() const { return tests_; }
   const std::vector<std::string>& paths() const { return paths_; }
 
   // Adds the jobs of the tests whose behaviours are among `entries`. They get hosts of their own, which are appended to
   // `hosts`. The plan and the hosts refer to this object. `directory` is that of the run's report.
-  void AddToPlan(const std::vector<const conformance::Entry*>& entries, const std::string& directory, SeedRange seeds,
-                 Hosts& hosts, Plan& plan) const;
+  void AddToPlan(const std::vector<const Entry*>& entries, const std::string& directory, SeedRange seeds, Hosts& hosts,
+                 Plan& plan) const;
 
  private:
   std::vector<std::string> paths_;
   std::deque<Test> tests_;
-  std::optional<conformance::Catalogue> catalogue_;
+  std::optional<Catalogue> catalogue_;
 };
 
 // Whether this is the `test` of a result of Python.
@@ -47,4 +47,4 @@ bool IsPythonTest(std::string_view name);
 // A few inconclusive tests of the catalogue do not prevent a pass. One of the user's own does, as under pytest.
 void AddPythonEvidence(const reports::RunRecord& run, reports::Claim& claim);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

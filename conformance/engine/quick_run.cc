@@ -11,16 +11,16 @@
 #include "reference/base/strings.h"
 #include "reference/runtime/joined_files.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 std::vector<std::pair<std::string_view, std::string_view>> EmbeddedQuickSelection();
 
 std::set<std::string> QuickSelection(const std::vector<std::string>& required_add_ons) {
-  const auto is_optional = [&](const conformance::Need& need) {
-    return std::ranges::count(conformance::kAddOns, need.capability) > 0 &&
+  const auto is_optional = [&](const Need& need) {
+    return std::ranges::count(kAddOns, need.capability) > 0 &&
            std::ranges::count(required_add_ons, need.capability) == 0;
   };
-  const auto& entries = conformance::BuiltinCatalogue().entries;
+  const auto& entries = BuiltinCatalogue().entries;
   std::set<std::string> ids;
   for (const std::string_view line : Split(EmbeddedQuickSelection().front().second, '\n')) {
     const auto found = entries.find(std::string(line));
@@ -29,18 +29,18 @@ std::set<std::string> QuickSelection(const std::vector<std::string>& required_ad
   return ids;
 }
 
-std::vector<conformance::ReachTarget> ReachTargets(const ClusterShape& shape, runtime::Disk& disk) {
-  std::vector<conformance::ReachTarget> targets;
+std::vector<ReachTarget> ReachTargets(const ClusterShape& shape, runtime::Disk& disk) {
+  std::vector<ReachTarget> targets;
   for (const std::string& text : shape.reach) {
-    targets.push_back(*conformance::ParseReachTarget(text));
-    const std::string path = Authorities(disk);
+    targets.push_back(*ParseReachTarget(text));
+    const std::string path = fixtures::Authorities(disk);
     if (const auto pem = api::PemText(runtime::ReadFileOrFolder(disk, path), path); pem.ok())
       targets.back().ca_pem = *pem;
   }
   return targets;
 }
 
-void AddQuickEvidence(const ClusterShape& shape, const conformance::HealthReport& health, reports::Claim& claim) {
+void AddQuickEvidence(const ClusterShape& shape, const HealthReport& health, reports::Claim& claim) {
   claim.statement += ", and its components work";
   claim.limits.insert(claim.limits.begin(), "this was a quick run");
   if (!health.outages.empty()) return;
@@ -57,4 +57,4 @@ void AddQuickEvidence(const ClusterShape& shape, const conformance::HealthReport
   for (const std::string& gap : health.gaps) claim.Doubt(gap);
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

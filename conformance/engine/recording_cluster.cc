@@ -5,7 +5,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/client/exec_call.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Value;
@@ -158,4 +158,4 @@ bool RecordingCluster::Has(std::string_view capability) const {
   return capability == "identities" || (capability == "fast-time" && options_.slow);
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -9,7 +9,7 @@
 #include "conformance/engine/permission.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct Demands {
   Permissions needed;               // the test cannot do without them
@@ -67,4 +67,4 @@ class RecordingCluster : public fixtures::Cluster, public fixtures::CertificateL
   bool is_optional_ = false;
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

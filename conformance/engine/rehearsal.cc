@@ -13,7 +13,7 @@
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/interruption.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using conformance::Entry;
@@ -24,7 +24,7 @@ constexpr size_t kRehearsalsPerProcess = 50;
 
 struct Rehearsal {
   const Entry* entry = nullptr;
-  conformance::Job job;
+  Job job;
   ClusterShape world;
   std::string start_key;
 };
@@ -66,21 +66,21 @@ Rehearsed FromText(std::string_view text) {
 }
 
 std::vector<Rehearsal> PlanRehearsals(const std::vector<const Entry*>& entries, const RehearsalOptions& options) {
-  std::multimap<std::string_view, conformance::Behaviour> tests;
-  for (const conformance::Behaviour& test : conformance::RegisteredBehaviours()) tests.emplace(test.id, test);
-  const conformance::TestSettings settings{.mark = kRehearsalMark,
-                                           .image = {.is_named = options.image.is_named, .login = options.image.login},
-                                           .rules = {.enabled = true, .level = options.level}};
+  std::multimap<std::string_view, Behaviour> tests;
+  for (const Behaviour& test : RegisteredBehaviours()) tests.emplace(test.id, test);
+  const TestSettings settings{.mark = kRehearsalMark,
+                              .image = {.is_named = options.image.is_named, .login = options.image.login},
+                              .rules = {.enabled = true, .level = options.level}};
   std::vector<Rehearsal> rehearsals;
   for (const Entry* entry : entries) {
-    const int64_t last = conformance::MinorRelease(entry->until).value_or(kNewestRelease);
+    const int64_t last = MinorRelease(entry->until).value_or(kNewestRelease);
     ClusterShape world;
     world.tls = TlsChoice::kNever;
     world.release =
         static_cast<int>(std::clamp<int64_t>(std::min(options.release, last), kOldestRelease, kNewestRelease));
     api::RegistryOf(world.release);  // otherwise each worker would parse the schemas
     for (auto [test, end] = tests.equal_range(entry->id); test != end; ++test) {
-      const conformance::Job job{.behaviour = test->second, .backend = "sim", .settings = settings};
+      const Job job{.behaviour = test->second, .backend = "sim", .settings = settings};
       rehearsals.push_back({entry, job, world, SimStartKey(world, *entry, job)});
     }
   }
@@ -97,13 +97,13 @@ std::unique_ptr<fixtures::SimCluster> StartWorld(const Rehearsal& rehearsal) {
 
 Rehearsed Play(const Rehearsal& rehearsal, fixtures::SimCluster& world, const RecordingCluster::Options& options) {
   RecordingCluster cluster(world, options);
-  conformance::Footprint footprint({options.mark, /*shares=*/!conformance::RunsPods(*rehearsal.entry)});
-  conformance::Disturbance none;
+  Footprint footprint({options.mark, /*shares=*/!RunsPods(*rehearsal.entry)});
+  Disturbance none;
   none.end = [&] {
     cluster.EndTest();
     return true;
   };
-  const reports::TestResult result = conformance::RunJob(rehearsal.job, cluster, none);
+  const reports::TestResult result = RunJob(rehearsal.job, cluster, none);
   return {cluster.demands(), result.outcome == reports::Outcome::kPass};
 }
 
@@ -112,11 +112,11 @@ std::vector<std::optional<Rehearsed>> PlayAll(runtime::posix::PosixEnv& env, con
                                               const RecordingCluster::Options& options, Time deadline) {
   std::vector<std::optional<Rehearsed>> results(rehearsals.size());
   std::unique_ptr<fixtures::SimCluster> prepared;  // in a worker
-  JobPool pool(env, {.workers = Cores(),
-                     .compute = true,
-                     .shared = {.key = [&](size_t index) { return rehearsals[index].start_key; },
-                                .prepare = [&](size_t index) { prepared = StartWorld(rehearsals[index]); },
-                                .batch = kRehearsalsPerProcess}});
+  fixtures::JobPool pool(env, {.workers = fixtures::Cores(),
+                               .compute = true,
+                               .shared = {.key = [&](size_t index) { return rehearsals[index].start_key; },
+                                          .prepare = [&](size_t index) { prepared = StartWorld(rehearsals[index]); },
+                                          .batch = kRehearsalsPerProcess}});
   const auto must_end = [&] { return env.Now() >= deadline || containers::IsInterrupted(); };
   size_t started = 0;
   pool.Run([&] { return started < rehearsals.size() && !must_end() ? std::optional(started++) : std::nullopt; },
@@ -124,8 +124,8 @@ std::vector<std::optional<Rehearsed>> PlayAll(runtime::posix::PosixEnv& env, con
              const auto own = prepared ? nullptr : StartWorld(rehearsals[index]);
              return ToText(Play(rehearsals[index], own ? *own : *prepared, options));
            },
-           [&](size_t index, const JobEnd& end) {
-             if (end.kind == JobEnd::Kind::kDone) results[index] = FromText(end.output);
+           [&](size_t index, const fixtures::JobEnd& end) {
+             if (end.kind == fixtures::JobEnd::Kind::kDone) results[index] = FromText(end.output);
              if (must_end()) pool.Stop();
            });
   return results;
@@ -190,4 +190,4 @@ std::map<std::string, Demands> Rehearse(const std::vector<const Entry*>& entries
   return demands;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

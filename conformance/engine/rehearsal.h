@@ -8,7 +8,7 @@
 #include "conformance/engine/backend_host.h"
 #include "conformance/engine/recording_cluster.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct RehearsalOptions {
   int64_t release = kNewestRelease;  // the simulator plays the nearest release that it can
@@ -17,12 +17,11 @@ struct RehearsalOptions {
   bool disruptive = false;
   Duration limit{};
   bool keeps_writes = false;
-  conformance::ImageSettings image = {};  // of the run; the simulated nodes run the bundled image in its place
+  ImageSettings image = {};  // of the run; the simulated nodes run the bundled image in its place
 };
 
 // The demands of each behaviour, by its ID. A behaviour is missing if one of its tests crashed, or had not ended within
 // the limit or at an interruption.
-std::map<std::string, Demands> Rehearse(const std::vector<const conformance::Entry*>& entries,
-                                        const RehearsalOptions& options);
+std::map<std::string, Demands> Rehearse(const std::vector<const Entry*>& entries, const RehearsalOptions& options);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

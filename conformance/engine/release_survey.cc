@@ -7,7 +7,7 @@
 #include "reference/base/kubernetes_version.h"
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using conformance::Entry;
@@ -25,14 +25,14 @@ std::string WithoutVendor(std::string_view version) {
 bool DependsOnKubelet(const Entry& entry) {
   constexpr std::string_view kOfNodes[] = {
       "pods/", "nodes/", "config/", "services/", "storage/", "api/streams/", "scheduling/devices/"};
-  return conformance::RunsPods(entry) && !entry.id.starts_with("pods/budget/") &&
+  return RunsPods(entry) && !entry.id.starts_with("pods/budget/") &&
          std::ranges::any_of(kOfNodes, [&](std::string_view prefix) { return entry.id.starts_with(prefix); });
 }
 
 // A bug that only one of two releases has may show on a cluster that has parts of both, and need not.
 template <typename Concerns>
 void MixIn(reports::AcceptanceEntries& known, const std::string& version, const Concerns& concerns) {
-  const reports::AcceptanceEntries others = conformance::BuiltinDeviations(version);
+  const reports::AcceptanceEntries others = BuiltinDeviations(version);
   for (AcceptanceEntry& bug : known) {
     if (concerns(bug) && std::ranges::count(others, bug.rule, &AcceptanceEntry::rule) == 0)
       bug.if_stale = AcceptanceEntry::IfStale::kIgnore;
@@ -47,7 +47,7 @@ void MixIn(reports::AcceptanceEntries& known, const std::string& version, const 
 }  // namespace
 
 ClusterRelease::ClusterRelease(std::string_view identity, const std::vector<std::string>& kubelets)
-    : version_(WithoutVendor(identity)), served_(conformance::ServedRelease(identity)) {
+    : version_(WithoutVendor(identity)), served_(ServedRelease(identity)) {
   std::optional<int64_t> oldest = served_;
   for (const std::string& kubelet : kubelets) {
     const std::optional<int64_t> release = MinorRelease(kubelet);
@@ -59,7 +59,7 @@ ClusterRelease::ClusterRelease(std::string_view identity, const std::vector<std:
 
 void ClusterRelease::AddServer(std::string_view identity) {
   std::string version = WithoutVendor(identity);
-  const std::optional<int64_t> served = conformance::ServedRelease(identity);
+  const std::optional<int64_t> served = ServedRelease(identity);
   if (!served || !served_) return;
   if (*served < *served_) {
     served_ = served;
@@ -102,7 +102,7 @@ std::optional<reports::Lack> ClusterRelease::Lacks(const Entry& entry) const {
 
 reports::AcceptanceEntries ClusterRelease::KnownBugs() const {
   reports::AcceptanceEntries known;
-  if (!version_.empty()) known = conformance::BuiltinDeviations(version_);
+  if (!version_.empty()) known = BuiltinDeviations(version_);
   if (!served_) return known;
   const int64_t nearest = std::clamp<int64_t>(*served_, kOldestJudgedRelease, kNewestRelease);
   if (Emulates() || nearest != *served_) {
@@ -110,9 +110,8 @@ reports::AcceptanceEntries ClusterRelease::KnownBugs() const {
   }
   for (const std::string& version : other_versions_) MixIn(known, version, [](const AcceptanceEntry&) { return true; });
   if (!old_kubelet_.empty()) {
-    MixIn(known, old_kubelet_, [](const AcceptanceEntry& bug) {
-      return DependsOnKubelet(conformance::BuiltinCatalogue().entries.at(bug.rule));
-    });
+    MixIn(known, old_kubelet_,
+          [](const AcceptanceEntry& bug) { return DependsOnKubelet(BuiltinCatalogue().entries.at(bug.rule)); });
   }
   return known;
 }
@@ -122,7 +121,7 @@ void ClusterRelease::Reconsider(reports::TestResult& result) const {
   if (why.empty() || result.outcome != reports::Outcome::kFail) return;
   result.outcome = reports::Outcome::kInconclusive;
   result.reason = reports::Reason::kUnjudgedRelease;
-  reports::PutExcuse(result, why + std::string(conformance::kMayBeWhy));
+  reports::PutExcuse(result, why + std::string(kMayBeWhy));
 }
 
 void ClusterRelease::Qualify(const reports::RunRecord& run, reports::Claim& claim) const {
@@ -136,4 +135,4 @@ void ClusterRelease::Qualify(const reports::RunRecord& run, reports::Claim& clai
   }
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -12,7 +12,7 @@
 #include "reports/reason.h"
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // The lists in conformance/expected begin with this release. The catalogue ends with kNewestRelease.
 inline constexpr int kOldestJudgedRelease = 29;
@@ -33,7 +33,7 @@ class ClusterRelease {
   // Lines for people; "" for a cluster of one release that can be judged.
   std::string ToText() const;
   // Why the kubelets are too old for the behaviour.
-  std::optional<reports::Lack> Lacks(const conformance::Entry& entry) const;
+  std::optional<reports::Lack> Lacks(const Entry& entry) const;
   // Those of the API server's version, and those that the cluster's other releases may add.
   reports::AcceptanceEntries KnownBugs() const;
   // On a release that cannot be judged, a failure becomes inconclusive.
@@ -52,4 +52,4 @@ class ClusterRelease {
   std::string old_kubelet_;               // the oldest version, if its release is older than the served one
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,26 +6,26 @@
 
 #include "conformance/guest/served_release.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using reports::AcceptanceEntry;
 using reports::Outcome;
 
-const conformance::Entry& EntryNamed(const std::string& id) { return conformance::BuiltinCatalogue().entries.at(id); }
+const Entry& EntryNamed(const std::string& id) { return BuiltinCatalogue().entries.at(id); }
 
 TEST(ClusterRelease, IsTheServedOneAndKeepsTheVersionOfTheBinary) {
   const ClusterRelease release("v1.34.3-eks-113cf36 serving 1.32 at host:6443", {});
   EXPECT_EQ(release.served(), 32);
   EXPECT_EQ(release.version(), "1.34.3");
-  EXPECT_EQ(conformance::ServedRelease("v1.33.2+k3s1 at host:6443"), 33);
-  EXPECT_EQ(conformance::ServedRelease("kube-apiserver v1.33.4; the rest: v1.33.0 of kubeproof, local processes"), 33);
-  EXPECT_EQ(conformance::ServedRelease("kubeproof, local processes"), std::nullopt);
+  EXPECT_EQ(ServedRelease("v1.33.2+k3s1 at host:6443"), 33);
+  EXPECT_EQ(ServedRelease("kube-apiserver v1.33.4; the rest: v1.33.0 of kubeproof, local processes"), 33);
+  EXPECT_EQ(ServedRelease("kubeproof, local processes"), std::nullopt);
 }
 
 TEST(ClusterRelease, JudgesEveryReleaseForWhichKnownBugsAreListed) {
-  EXPECT_FALSE(conformance::BuiltinDeviations("1." + std::to_string(kOldestJudgedRelease) + ".0").empty());
-  EXPECT_TRUE(conformance::BuiltinDeviations("1." + std::to_string(kOldestJudgedRelease - 1) + ".0").empty());
+  EXPECT_FALSE(BuiltinDeviations("1." + std::to_string(kOldestJudgedRelease) + ".0").empty());
+  EXPECT_TRUE(BuiltinDeviations("1." + std::to_string(kOldestJudgedRelease - 1) + ".0").empty());
 }
 
 TEST(ClusterRelease, KeepsAFailureOnlyInsideTheJudgedRange) {
@@ -50,7 +50,7 @@ TEST(ClusterRelease, LeavesOutOnlyWhatAnOldKubeletLacks) {
 }
 
 TEST(ClusterRelease, ToleratesTheBugsOfAnEmulatedReleaseWithoutRequiringThem) {
-  const reports::AcceptanceEntries own = conformance::BuiltinDeviations("1.34.3");
+  const reports::AcceptanceEntries own = BuiltinDeviations("1.34.3");
   const reports::AcceptanceEntries mixed = ClusterRelease("v1.34.3 serving 1.31 at h", {}).KnownBugs();
   EXPECT_GT(mixed.size(), own.size());
   for (const AcceptanceEntry& bug : mixed) {
@@ -62,4 +62,4 @@ TEST(ClusterRelease, ToleratesTheBugsOfAnEmulatedReleaseWithoutRequiringThem) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -12,7 +12,7 @@
 #include "fixtures/backends/cluster/waiting.h"
 #include "reference/containers/kernel/interruption.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using chaos::DrawnFaults;
@@ -33,10 +33,10 @@ std::string AwaitHealth(fixtures::Cluster& cluster, const chaos::FaultMenu& menu
   }
 }
 
-std::set<std::string> IdleTargetsOf(const conformance::Entry& entry) {
+std::set<std::string> IdleTargetsOf(const Entry& entry) {
   std::set<std::string> idle;
-  if (!conformance::RunsPods(entry)) idle.insert("kubelet");
-  if (!conformance::NeedsScheduler(entry)) idle.insert("scheduler");
+  if (!RunsPods(entry)) idle.insert("kubelet");
+  if (!NeedsScheduler(entry)) idle.insert("scheduler");
   return idle;
 }
 
@@ -57,8 +57,8 @@ std::vector<TimelineEntry> LogOf(const DrawnFaults& faults) {
   return log;
 }
 
-conformance::Disturbance DisturbanceBy(DrawnFaults& faults, DrawnFaults::Timing timing) {
-  conformance::Disturbance disturbance;
+Disturbance DisturbanceBy(DrawnFaults& faults, DrawnFaults::Timing timing) {
+  Disturbance disturbance;
   disturbance.gate.settle = disturbance.end = [&faults] { return faults.Settle(); };
   disturbance.gate.resume = [&faults] {
     // The test or its trial is ending, and a failure is best shrunk without faults.
@@ -79,11 +79,11 @@ Status RemoteFaults::Open(fixtures::Cluster& cluster, const ClusterShape& shape)
   if (const auto orders = chaos::OwnOrders(cluster, number); !orders.ok()) return orders.status();
   if (const std::string trouble = AwaitHealth(cluster, menu_); !trouble.empty())
     return {Code::kFailedPrecondition, "--faults needs a healthy control plane, but " + trouble};
-  guard_.emplace(Ground{.kubeconfig = shape.kubeconfig, .context = shape.context}, number, kJournalNamespace);
+  guard_.emplace(chaos::Ground{.kubeconfig = shape.kubeconfig, .context = shape.context}, number, kJournalNamespace);
   Result<chaos::OpenRun> run = chaos::OpenJournal(cluster, menu_.experiment, number, kJournalNamespace);
   if (!run.ok()) return run.status();
   run_ = std::move(*run);
-  const std::string by = chaos::WhoAmI(cluster) + " (" + UserAndMachine() + ")";
+  const std::string by = chaos::WhoAmI(cluster) + " (" + chaos::UserAndMachine() + ")";
   // As in an experiment, the history is no condition of the run.
   (void)chaos::Record(cluster, {FormatRfc3339(cluster.env().Wall()), number, menu_.experiment.name, by, ""}, run_->ns);
   listener_.emplace(
@@ -92,10 +92,10 @@ Status RemoteFaults::Open(fixtures::Cluster& cluster, const ClusterShape& shape)
   return Status::Ok();
 }
 
-conformance::JobReport RemoteFaults::Run(const conformance::GuestRun& guest, const conformance::Job& job,
-                                         const conformance::Entry& entry, fixtures::Cluster& cluster) const {
+JobReport RemoteFaults::Run(const GuestRun& guest, const Job& job, const Entry& entry,
+                            fixtures::Cluster& cluster) const {
   DrawnFaults::Options options{run_->number, StableHash(job.behaviour.name(), job.seed), IdleTargetsOf(entry)};
-  conformance::JobReport report;
+  JobReport report;
   TestResult& result = report.result;
   std::map<std::string, int> injected;
   std::map<std::string, int> met;
@@ -133,4 +133,4 @@ Status RemoteFaults::Close(fixtures::Cluster& cluster) {
   return Status::Ok();
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

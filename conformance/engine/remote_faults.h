@@ -12,7 +12,7 @@
 #include "conformance/engine/backend_host.h"
 #include "conformance/guest/guest_run.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 class RemoteFaults {
  public:
@@ -24,8 +24,7 @@ class RemoteFaults {
   // interrupts this process while `cluster` is pumped, and `chaos clean` runs if the process dies.
   Status Open(fixtures::Cluster& cluster, const ClusterShape& shape);
   // In a worker.
-  conformance::JobReport Run(const conformance::GuestRun& guest, const conformance::Job& job,
-                             const conformance::Entry& entry, fixtures::Cluster& cluster) const;
+  JobReport Run(const GuestRun& guest, const Job& job, const Entry& entry, fixtures::Cluster& cluster) const;
   // In the parent, when no worker is left: withdraws all orders, and deletes the journal.
   Status Close(fixtures::Cluster& cluster);
 
@@ -36,4 +35,4 @@ class RemoteFaults {
   std::optional<chaos::StopListener> listener_;
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -27,7 +27,7 @@
 #include "reference/client/resources.h"
 #include "reference/containers/kernel/interruption.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using conformance::CannotPull;
@@ -50,7 +50,7 @@ constexpr char kFallbackImage[] = "busybox";
 // On a broken cluster, the attempt with plain pods delays the verdict by this long.
 constexpr Duration kFallbackPatience = 15s;
 
-bool BlamesAllKubelets(const conformance::HealthReport& health) {
+bool BlamesAllKubelets(const HealthReport& health) {
   return health.nodes == 0 && health.outages.size() == 1 && health.outages[0].component == "kubelet";
 }
 
@@ -130,7 +130,7 @@ class RemoteHost : public BackendHost {
     NewGuest();
     // Before any namespace is created, because none could be deleted.
     if (!apis_.down.empty()) {
-      guest_->StopFor({"aggregated-api", apis_.Outage(), conformance::Outage::Blocks::kAll});
+      guest_->StopFor({"aggregated-api", apis_.Outage(), Outage::Blocks::kAll});
       return Status::Ok();
     }
     is_broken_ = is_stopped_ = guest_->FindOutageOfWrites();
@@ -140,7 +140,7 @@ class RemoteHost : public BackendHost {
       NewGuest();  // its namespace was made before the rules were known
       return false;
     };
-    if (Status rules = conformance::LearnPodRules(*observed_, settings_, is_broken); !rules.ok()) return rules;
+    if (Status rules = LearnPodRules(*observed_, settings_, is_broken); !rules.ok()) return rules;
     // Before anything else that would wait for a broken component.
     is_broken_ = shape_.quick && guest_->FindOutage();
     if (is_broken_ && BlamesAllKubelets(guest_->health()) &&
@@ -148,14 +148,14 @@ class RemoteHost : public BackendHost {
       is_broken_ = guest_->FindOutage();
     }
     if (is_broken_) return Status::Ok();
-    conformance::Context context(*observed_, "admission", observed_->env().random().Next(), settings_);
+    Context context(*observed_, "admission", observed_->env().random().Next(), settings_);
     try {
       (void)context.ns();
       const api::Value spec = settings_.image.PodSpec(api::Arr({settings_.image.Container("c", {})}))
                                   .With("nodeSelector", api::Obj({{"kubeproof.test/no-node", "has-this"}}));
       const api::Value pod = settings_.Fit(api::Obj({{"metadata", api::Obj({{"name", "look"}})}, {"spec", spec}}));
-      admission_ = conformance::ChangesByAdmission(pod, context.MustCreate(client::kPods, pod));
-    } catch (const conformance::TestEnd& end) {
+      admission_ = ChangesByAdmission(pod, context.MustCreate(client::kPods, pod));
+    } catch (const TestEnd& end) {
       is_broken_ = end.IsTimeout() && guest_->FindOutage();
       // Tests in Python report this themselves, as they do under pytest.
       if (!context.HasNamespace() && !is_broken_) return planned_.empty() ? Status::Ok() : NoNamespace(end.message);
@@ -181,7 +181,7 @@ class RemoteHost : public BackendHost {
 
   std::optional<reports::Lack> Lacks(const Entry& entry) override {
     const fixtures::Waiting waiting(kProbes);
-    if (shape_.faults && !conformance::IsGenerated(entry.id))
+    if (shape_.faults && !IsGenerated(entry.id))
       return "with --faults, only properties and histories run on your cluster";
     if ((shape_.quick && is_broken_) || is_stopped_ || (!apis_.down.empty() && !shape_.dry_run)) return std::nullopt;
     if (auto lack = shape_.dry_run ? std::nullopt : LackOfImage(entry)) return lack;
@@ -190,8 +190,8 @@ class RemoteHost : public BackendHost {
     return add_ons_.Lacks(entry, [this](std::string_view add_on) -> std::optional<std::string> {
       auto cluster = Connect();
       if (!cluster.ok()) return std::nullopt;
-      conformance::Context context(**cluster, "add-ons", (*cluster)->env().random().Next(), settings_);
-      return conformance::LackOfAddOn(context, add_on, image_ ? image_->selector : api::Value());
+      Context context(**cluster, "add-ons", (*cluster)->env().random().Next(), settings_);
+      return LackOfAddOn(context, add_on, image_ ? image_->selector : api::Value());
     });
   }
 
@@ -202,10 +202,10 @@ class RemoteHost : public BackendHost {
     return schedule;
   }
 
-  conformance::JobReport Run(const Job& job, const Entry& entry) override {
+  JobReport Run(const Job& job, const Entry& entry) override {
     Job own = job;
     // A test that needs no running pod can keep commands that busybox lacks.
-    if (!shape_.image.is_named && !RunsPods(entry)) own.settings.image.name = conformance::kBundledImage;
+    if (!shape_.image.is_named && !RunsPods(entry)) own.settings.image.name = kBundledImage;
     // What is about the scheduler's choice runs no pods, and has all nodes. This process runs only that test.
     if (image_ && RunsPods(entry) && !image_->selector.is_null()) {
       own.settings.image.nodes = image_->selector;
@@ -213,14 +213,14 @@ class RemoteHost : public BackendHost {
     }
     auto cluster = Connect();
     if (!cluster.ok()) {
-      TestResult result = conformance::ResultOf(job);
+      TestResult result = ResultOf(job);
       result.outcome = reports::Outcome::kInconclusive;
       result.reason = reports::Reason::kClusterLost;
       result.message = "the cluster is lost: " + cluster.status().message();
       return result;
     }
-    conformance::ExaminedTest test(entry, release_.served().value_or(kNewestRelease), admitted_.level, guest_->site());
-    conformance::JobReport report;
+    ExaminedTest test(entry, release_.served().value_or(kNewestRelease), admitted_.level, guest_->site());
+    JobReport report;
     const auto run = [&](const Job& each) {
       report = faults_ ? faults_->Run(*guest_, each, entry, **cluster) : guest_->Run(each, **cluster);
       return report.result;
@@ -310,13 +310,12 @@ class RemoteHost : public BackendHost {
   }
 
   void NewGuest() {
-    guest_ = std::make_shared<conformance::GuestRun>(
-        *observed_, settings_,
-        conformance::GuestOptions{.interrupted = IsInterrupted,
-                                  .is_quick = shape_.quick,
-                                  .reach = ReachTargets(shape_, observed_->env().disk()),
-                                  .reuses_namespaces = !shape_.fresh_namespaces,
-                                  .has_faults = shape_.faults});
+    guest_ = std::make_shared<GuestRun>(*observed_, settings_,
+                                        GuestOptions{.interrupted = IsInterrupted,
+                                                     .is_quick = shape_.quick,
+                                                     .reach = ReachTargets(shape_, observed_->env().disk()),
+                                                     .reuses_namespaces = !shape_.fresh_namespaces,
+                                                     .has_faults = shape_.faults});
   }
 
   Capabilities AllOffers() const {
@@ -342,7 +341,7 @@ class RemoteHost : public BackendHost {
   }
 
   Status ReadKubeconfig() {
-    Result<KubeconfigLogin> login = KubeconfigLogin::Read(shape_.kubeconfig, shape_.context);
+    Result<fixtures::KubeconfigLogin> login = fixtures::KubeconfigLogin::Read(shape_.kubeconfig, shape_.context);
     if (!login.ok()) return login.status();
     login_ = std::move(*login);
     return Status::Ok();
@@ -367,12 +366,12 @@ class RemoteHost : public BackendHost {
     }
   }
 
-  conformance::ImageProbe ChooseImage() {
-    conformance::ImageProbe bundled = ProbeImage();
+  ImageProbe ChooseImage() {
+    ImageProbe bundled = ProbeImage();
     if (shape_.image.is_named || !CannotPull(bundled.trouble) || IsInterrupted()) return bundled;
     const std::string name = settings_.image.name;
     settings_.image.name = kFallbackImage;
-    conformance::ImageProbe fallback = ProbeImage();
+    ImageProbe fallback = ProbeImage();
     if (fallback.trouble.empty()) {
       image_remark_ = "the tests use busybox, because the nodes do not have " + name + ": " + bundled.trouble;
       return fallback;
@@ -383,9 +382,9 @@ class RemoteHost : public BackendHost {
   }
 
   // Pods that never start are no reason to leave tests out: the cluster is broken, or it was slow for a while.
-  conformance::ImageProbe ProbeImage() {
+  ImageProbe ProbeImage() {
     if (is_broken_) return {options_.nodes};
-    conformance::ImageProbe probe = TryImage();
+    ImageProbe probe = TryImage();
     if (!probe.broken.empty()) probe = TryImage();  // one container that fails does not show that the node is broken
     // If one node can run such a pod, the others are broken.
     if (!probe.has_run && !probe.trouble.empty() && !CannotPull(probe.trouble) && FallBackToPlainPods(probe.trouble)) {
@@ -393,26 +392,25 @@ class RemoteHost : public BackendHost {
     }
     if (!probe.broken.empty()) {
       guest_->AddOutage({"kubelet", "these nodes cannot start containers: " + probe.broken + "; repair or cordon them",
-                         conformance::Outage::Blocks::kPods});
+                         Outage::Blocks::kPods});
       return {options_.nodes};
     }
     if (probe.reason != reports::Reason::kTimeout) return probe;
-    return guest_->FindOutage() ? conformance::ImageProbe{options_.nodes} : TryImage();
+    return guest_->FindOutage() ? ImageProbe{options_.nodes} : TryImage();
   }
 
   // Some runtimes have no user but root, or no seccomp, and some images work only for root. Returns whether only
   // pods without a security context run, in which case the run keeps to those.
   bool FallBackToPlainPods(const std::string& trouble) {
-    const conformance::PodRules usual = settings_.rules;
-    if (usual.omitted.Has(conformance::PodAspect::kSecurity) || IsInterrupted()) return false;
-    conformance::PodRules plain =
-        conformance::Omitting(usual, conformance::PodAspect::kSecurity, "no node could run the usual pods: " + trouble);
+    const PodRules usual = settings_.rules;
+    if (usual.omitted.Has(PodAspect::kSecurity) || IsInterrupted()) return false;
+    PodRules plain = Omitting(usual, PodAspect::kSecurity, "no node could run the usual pods: " + trouble);
     if (usual.enforces_restricted) plain.level = "baseline";
-    const auto try_with = [this](const conformance::PodRules& rules) {
+    const auto try_with = [this](const PodRules& rules) {
       settings_.rules = rules;
       return TryImage(observed_->env().Now() + kFallbackPatience);
     };
-    const conformance::ImageProbe probe = try_with(plain);
+    const ImageProbe probe = try_with(plain);
     const bool works = probe.has_run && probe.trouble.empty() && probe.broken.empty();
     // The usual pods may have failed only for a while, for example during a slow pull of the image.
     const bool is_needed = works && !try_with(usual).has_run;
@@ -422,19 +420,19 @@ class RemoteHost : public BackendHost {
     return true;
   }
 
-  conformance::ImageProbe TryImage(std::optional<Time> deadline = std::nullopt) {
+  ImageProbe TryImage(std::optional<Time> deadline = std::nullopt) {
     auto cluster = Connect();
     if (!cluster.ok()) return {.trouble = cluster.status().message()};
-    conformance::Context context(**cluster, "image", (*cluster)->env().random().Next(), settings_);
+    Context context(**cluster, "image", (*cluster)->env().random().Next(), settings_);
     try {
-      return conformance::ProbeTestImage(
-          context, [&] { return !IsInterrupted() && (!deadline || observed_->env().Now() < *deadline); });
-    } catch (const conformance::TestEnd& end) {
+      return ProbeTestImage(context,
+                            [&] { return !IsInterrupted() && (!deadline || observed_->env().Now() < *deadline); });
+    } catch (const TestEnd& end) {
       return {.trouble = end.message, .reason = end.reason};
     }
   }
 
-  std::optional<KubeconfigLogin> login_;
+  std::optional<fixtures::KubeconfigLogin> login_;
   fixtures::RemoteClusterOptions options_;
   std::string& mark_ = settings_.mark;
   bool dual_stack_ = false;
@@ -446,10 +444,10 @@ class RemoteHost : public BackendHost {
   Exclusions exclusions_;
   std::string image_remark_;
   std::vector<std::string> admission_;  // what it changes
-  std::optional<conformance::ImageProbe> image_;
+  std::optional<ImageProbe> image_;
   std::unique_ptr<fixtures::RemoteCluster> observed_;  // the parent's connection
   std::optional<LeaseKeeper> lease_;
-  std::shared_ptr<conformance::GuestRun> guest_;
+  std::shared_ptr<GuestRun> guest_;
   std::optional<RemoteFaults> faults_;
   bool has_cleaned_up_ = false;
   bool is_broken_ = false;   // already at the start
@@ -464,4 +462,4 @@ Result<std::string> RemoveRun(const ClusterShape& shape, const std::string& mark
   return RemoteHost(shape).RemoveRun(mark);
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -9,7 +9,7 @@
 #include "reports/changes.h"
 #include "reports/reason.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 using reports::Outcome;
 using reports::TestResult;
@@ -62,4 +62,4 @@ void AddFlakiness(reports::RunRecord& run) {
   }
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

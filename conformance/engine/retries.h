@@ -6,7 +6,7 @@
 
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 inline constexpr int kMostRetries = 5;
 
@@ -23,4 +23,4 @@ size_t MostFlakyTests(size_t ran);
 // Names the flaky tests in the run's claim, and refutes it if there are too many.
 void AddFlakiness(reports::RunRecord& run);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -7,7 +7,7 @@
 #include "conformance/guest/direct_call.h"
 #include "fixtures/backends/cluster/await.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using api::Obj;
@@ -42,9 +42,9 @@ Permissions DeniedPermissions(fixtures::Cluster& cluster, const Permissions& wan
   for (auto next = wanted.begin(); (next != wanted.end() || !asked.empty()) && cluster.env().Now() < deadline;) {
     for (; next != wanted.end() && asked.size() < kReviewsAtOnce; ++next) {
       asked.push_back({*next, {}});
-      conformance::StartCall(cluster.client(),
-                             {"POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", ReviewOf(*next, ns)},
-                             asked.back().second);
+      StartCall(cluster.client(),
+                {"POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", ReviewOf(*next, ns)},
+                asked.back().second);
     }
     const auto& review = asked.front().second.Await(cluster, std::max(deadline - cluster.env().Now(), Duration(0)));
     if (review && review->ok() && IsDenial((**review)["status"])) denied.insert(asked.front().first);
@@ -57,4 +57,4 @@ bool IsAdministrator(fixtures::Cluster& cluster) {
   return DeniedPermissions(cluster, {{"*", "*", "*"}, {"*", "", "/*"}}, "").empty();
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,7 +6,7 @@
 #include "conformance/engine/permission.h"
 #include "fixtures/backends/cluster/cluster.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // Those of `wanted` that the server denies. `ns` stands in for the namespaces of tests. A review without an answer
 // denies nothing.
@@ -15,4 +15,4 @@ Permissions DeniedPermissions(fixtures::Cluster& cluster, const Permissions& wan
 // Whether the user has every verb on every resource and path.
 bool IsAdministrator(fixtures::Cluster& cluster);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -13,7 +13,7 @@
 #include "reports/conformance_claim.h"
 #include "reports/reason.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using conformance::Entry;
@@ -22,7 +22,7 @@ using reports::TestResult;
 
 // Null for a result that is not that of a behaviour.
 const Entry* EntryOf(const TestResult& result) {
-  const auto& entries = conformance::BuiltinCatalogue().entries;
+  const auto& entries = BuiltinCatalogue().entries;
   const auto found = entries.find(result.id);
   return found == entries.end() ? nullptr : &found->second;
 }
@@ -52,7 +52,7 @@ bool LacksPods(const TestResult& result) {
       HasNoNodes(result))
     return true;
   const bool is_prevented = reason == kPolicy || reason == kPolicyOfPods || reason == kPermission;
-  return is_prevented && entry != nullptr && conformance::RunsPods(*entry);
+  return is_prevented && entry != nullptr && RunsPods(*entry);
 }
 
 // The behaviours that run pods, by what became of them.
@@ -67,7 +67,7 @@ PodTests CountPodTests(const reports::RunRecord& run) {
   PodTests tests;
   for (const TestResult& result : run.results) {
     const Entry* entry = EntryOf(result);
-    if (entry != nullptr && conformance::RunsPods(*entry) && HasVerdict(result)) tests.judged.insert(result.id);
+    if (entry != nullptr && RunsPods(*entry) && HasVerdict(result)) tests.judged.insert(result.id);
   }
   std::map<std::string, int> reasons;
   for (const TestResult& result : run.results) {
@@ -175,7 +175,7 @@ void DoubtInconclusive(const ClusterShape& shape, const reports::RunRecord& run,
     // The release and the undeclared settings have doubts of their own.
     if (result.reason == reports::Reason::kUnjudgedRelease || !result.lacking.empty()) continue;
     const bool is_missing = result.backend == "remote" && !shape.faults && !judged.contains(result.id);
-    if (is_missing || conformance::IsDoubtfulFailure(result)) ids.insert(result.id);
+    if (is_missing || IsDoubtfulFailure(result)) ids.insert(result.id);
   }
   if (ids.size() == 1) claim.Doubt(*ids.begin() + " has no verdict");
   if (ids.size() > 1) claim.Doubt(std::to_string(ids.size()) + " behaviours have no verdict, such as " + *ids.begin());
@@ -195,7 +195,7 @@ void RunEvidence::Count(const TestResult& result) {
   passed_under_faults_ += met_faults ? 1 : 0;
 }
 
-reports::Claim RunEvidence::ClaimOf(const reports::RunRecord& run, const conformance::TestSettings& settings) const {
+reports::Claim RunEvidence::ClaimOf(const reports::RunRecord& run, const TestSettings& settings) const {
   reports::Claim claim =
       reports::ConformanceClaim(run, [](const TestResult& result) { return LacksPods(result) || IsSetAside(result); });
   AddPods(shape_, run, claim);
@@ -207,7 +207,7 @@ reports::Claim RunEvidence::ClaimOf(const reports::RunRecord& run, const conform
     claim.Limit(std::to_string(count) + " failed in a way that the cluster's configuration explains");
   }
   if (!settings.rules.fallback.empty()) claim.Limit(settings.rules.fallback);
-  if (!shape_.image.is_named && conformance::IsBusybox(settings.image.name)) {
+  if (!shape_.image.is_named && IsBusybox(settings.image.name)) {
     claim.Limit("pods ran busybox, because the nodes do not have the test image");
   }
   for (const std::string& add_on : shape_.required_add_ons) AddAddOn(add_on, run, claim);
@@ -220,4 +220,4 @@ reports::Claim RunEvidence::ClaimOf(const reports::RunRecord& run, const conform
   return claim;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -4,7 +4,7 @@
 #include "conformance/engine/backend_host.h"
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 class RunEvidence {
  public:
@@ -14,7 +14,7 @@ class RunEvidence {
   // Takes the result of a test that has run, with its whole timeline.
   void Count(const reports::TestResult& result);
   // `run` has all results, including those of tests that were left out. `settings` are those that the tests had.
-  reports::Claim ClaimOf(const reports::RunRecord& run, const conformance::TestSettings& settings = {}) const;
+  reports::Claim ClaimOf(const reports::RunRecord& run, const TestSettings& settings = {}) const;
 
  private:
   const ClusterShape& shape_;
@@ -22,4 +22,4 @@ class RunEvidence {
   int64_t passed_under_faults_ = 0;
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -5,13 +5,13 @@
 
 #include "reports/verdict.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 // The verdict of a run of tests of NetworkPolicies, some of which pass while the others fail with an excuse.
 std::string LineWithExcuses(const ClusterShape& shape, size_t passed, size_t excused) {
   reports::RunRecord run{.backends = {"remote"}};
-  for (const auto& [id, entry] : conformance::BuiltinCatalogue().entries) {
+  for (const auto& [id, entry] : BuiltinCatalogue().entries) {
     if (Needed(entry, "network-policies") == 0 || run.results.size() == passed + excused) continue;
     const bool passes = run.results.size() < passed;
     run.results.push_back({.id = id,
@@ -41,7 +41,7 @@ TEST(RunEvidence, DoesNotLetExcusesHideThatARequiredAddOnIsMissing) {
 
 TEST(RunEvidence, HasNoVerdictWhileOneTestOfHundredsIsInconclusive) {
   reports::RunRecord run{.backends = {"remote"}};
-  for (const auto& [id, entry] : conformance::BuiltinCatalogue().entries) {
+  for (const auto& [id, entry] : BuiltinCatalogue().entries) {
     run.results.push_back({.id = id, .backend = "remote", .outcome = reports::Outcome::kPass});
   }
   run.results[0].outcome = reports::Outcome::kInconclusive;
@@ -52,4 +52,4 @@ TEST(RunEvidence, HasNoVerdictWhileOneTestOfHundredsIsInconclusive) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -7,16 +7,16 @@
 #include "reference/runtime/posix/posix_env.h"
 #include "reports/runs/baseline_file.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
-Status ExpectedFailures::Read(const ConformOptions& options, const conformance::Catalogue& catalogue) {
+Status ExpectedFailures::Read(const ConformOptions& options, const Catalogue& catalogue) {
   runtime::posix::PosixEnv env({.name = "kubeproof"});
   has_builtin_ = options.expected_failures.empty();
   for (const std::string& path : {options.extra_expected_failures, options.expected_failures}) {
     if (path.empty()) continue;
-    const Result<std::string> text = ReadTextFrom(env.disk(), path);
+    const Result<std::string> text = fixtures::ReadTextFrom(env.disk(), path);
     if (!text.ok()) return text.status();
-    auto list = conformance::ParseDeviations(path, *text, catalogue);
+    auto list = ParseDeviations(path, *text, catalogue);
     if (!list.ok()) return list.status();
     for (reports::AcceptanceEntry& entry : *list) entries_.emplace_back(path, std::move(entry));
   }
@@ -34,15 +34,14 @@ reports::AcceptanceEntries ExpectedFailures::For(const std::string& version, con
     }
   }
   if (!has_builtin_ || version.empty()) return expected;
-  for (reports::AcceptanceEntry& entry :
-       release != nullptr ? release->KnownBugs() : conformance::BuiltinDeviations(version))
+  for (reports::AcceptanceEntry& entry : release != nullptr ? release->KnownBugs() : BuiltinDeviations(version))
     expected.push_back(std::move(entry));
   return expected;
 }
 
 Result<std::optional<RunBaseline>> ReadBaseline(const ConformOptions& options, const reports::RunRecord& run) {
   if (options.baseline.empty()) return std::optional<RunBaseline>();
-  const auto earlier = ReadBaselineRun(options.baseline, options.out);
+  const auto earlier = reports::ReadBaselineRun(options.baseline, options.out);
   if (!earlier.ok()) return earlier.status();
   if (!*earlier) return std::optional(RunBaseline());
   Result<RunBaseline> baseline = RunBaseline::Of(**earlier, run);
@@ -51,4 +50,4 @@ Result<std::optional<RunBaseline>> ReadBaseline(const ConformOptions& options, c
   return std::optional(std::move(*baseline));
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

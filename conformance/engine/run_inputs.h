@@ -10,12 +10,12 @@
 #include "conformance/engine/run_options.h"
 #include "conformance/known_deviations.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 // The user's lists of expected failures. They are read before the server's version is known.
 class ExpectedFailures {
  public:
-  Status Read(const ConformOptions& options, const conformance::Catalogue& catalogue);
+  Status Read(const ConformOptions& options, const Catalogue& catalogue);
   // The user's entries for a server of this version, and then the built-in ones unless they are replaced. `version` is
   // "" for a server of our own. `release` is null unless the cluster is a user's. `say` gets a line for each of the
   // user's entries that does not apply.
@@ -30,4 +30,4 @@ class ExpectedFailures {
 // Nothing without --baseline. `run` describes the run that is about to start.
 Result<std::optional<RunBaseline>> ReadBaseline(const ConformOptions& options, const reports::RunRecord& run);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -10,12 +10,12 @@
 #include "conformance/engine/fault_tally.h"
 #include "reports/runs/run_folder.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct ConformOptions {
   std::vector<fixtures::Backend> backends;  // at least one; kRemote must be the only one
   ClusterShape shape;
-  conformance::Selection selection;
+  Selection selection;
   std::vector<std::string> tests;  // files and directories of tests in Python
   std::string rerun_from;          // run folder; "" for no rerun
   std::string worlds;              // file of kept worlds: these alone
@@ -28,7 +28,7 @@ struct ConformOptions {
   std::string out;                      // run folder; "": runs/<time>
   std::string expected_failures;        // file; "": the ones we know of the server's version
   std::string extra_expected_failures;  // file; "": none
-  std::string messages;                 // "exact" or "any"; "": as conformance::Job has it
+  std::string messages;                 // "exact" or "any"; "": as Job has it
   std::string baseline;                 // a run's directory or its results.json; "": none
   int retries = 0;
   std::string tool;     // "kubeproof 0.1.0", for the report
@@ -40,9 +40,9 @@ struct ConformResult {
   std::string directory;        // The run's checkpoints are there, and the final report belongs there.
   bool leaves_objects = false;  // The cluster has objects of the run until its clean-up has ended.
   // A checkpoint does not have the following details.
-  OwnFiles own = {};
-  std::optional<conformance::HealthReport> health = {};  // of a quick run
-  std::string load = {};                                 // see ClusterFacts
+  reports::OwnFiles own = {};
+  std::optional<HealthReport> health = {};  // of a quick run
+  std::string load = {};                    // see ClusterFacts
   FaultTally faults = {};
   int tls_worlds = 0;               // The number of simulated clusters that used real TLS.
   bool covers_whole_pages = false;  // The counts of `run.documentation` describe the cluster.
@@ -69,4 +69,4 @@ class ConformObserver {
   virtual std::string ReasonToStop() { return ""; }
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -17,7 +17,7 @@
 #include "reports/run_findings.h"
 #include "reports/runs/own_directory.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using reports::Outcome;
@@ -60,8 +60,7 @@ RunRecorder::RunRecorder(runtime::Env& env, const ConformOptions& options, const
            .mutant = ActiveMutant(),
            .command = options.command} {
   for (const fixtures::Backend backend : options.backends) run_.backends.emplace_back(fixtures::BackendName(backend));
-  for (const conformance::Entry* entry : tests.entries)
-    run_.behaviours.push_back(NoteOf(*entry, tests.python->catalogue()));
+  for (const Entry* entry : tests.entries) run_.behaviours.push_back(NoteOf(*entry, tests.python->catalogue()));
 }
 
 Status RunRecorder::Open() {
@@ -70,7 +69,7 @@ Status RunRecorder::Open() {
   Result<std::optional<RunBaseline>> baseline = ReadBaseline(options_, run_);
   if (!baseline.ok()) return {Code::kInvalidArgument, baseline.status().message()};
   baseline_ = std::move(*baseline);
-  const Result<std::string> directory = MakeRunFolder(options_.out, run_.started);
+  const Result<std::string> directory = reports::MakeRunFolder(options_.out, run_.started);
   if (!directory.ok()) return {Code::kUnavailable, directory.status().message()};
   directory_ = *directory;
   Checkpoint();
@@ -110,9 +109,9 @@ void RunRecorder::BeginTests() {
 }
 
 void RunRecorder::Take(size_t index, reports::TestResult result) {
-  if (conformance::IsDoubtfulFailure(result) && IsKnownBug(result)) result = conformance::AsFailure(std::move(result));
+  if (IsDoubtfulFailure(result) && IsKnownBug(result)) result = AsFailure(std::move(result));
   const bool has_failed = result.outcome == Outcome::kFail;
-  conformance::ApplyDeviations(expected_, run_.started, result);
+  ApplyDeviations(expected_, run_.started, result);
   if (release_ && has_failed && !IsPythonTest(result.test)) release_->Reconsider(result);
   ExcuseUndocumented(tests_.selection, result);
   if (release_ && result.outcome == Outcome::kNotApplicable) {
@@ -143,14 +142,14 @@ bool RunRecorder::IsTolerated(const reports::TestResult& result) const {
 }
 
 bool RunRecorder::IsKnownBug(const reports::TestResult& result) const {
-  reports::TestResult failure = result.failure.empty() ? result : conformance::AsFailure(result);
-  conformance::ApplyDeviations(expected_, run_.started, failure);
+  reports::TestResult failure = result.failure.empty() ? result : AsFailure(result);
+  ApplyDeviations(expected_, run_.started, failure);
   return failure.outcome == Outcome::kExpectedFailure;
 }
 
-conformance::JobScheduler::Jobs RunRecorder::TestsToRepeat(const BackendHost& host) {
+JobScheduler::Jobs RunRecorder::TestsToRepeat(const BackendHost& host) {
   const bool repeats_inconclusive = reports::TooManyInconclusive(run_).empty();
-  conformance::JobScheduler::Jobs tests;
+  JobScheduler::Jobs tests;
   for (const auto& [index, position] : repeatable_) {
     const PlannedJob& planned = plan_.jobs[index % plan_.jobs.size()];
     const reports::TestResult& result = run_.results[position];
@@ -168,8 +167,8 @@ void RunRecorder::Checkpoint() {
   checkpoint_timer_.Stop();
   const Time began = env_.Now();
   ConformResult so_far{Judged(Abridged(run_)), directory_, MayLeaveObjects()};
-  if (aborted_.empty()) so_far.run.aborted = kStillRunning;
-  (void)WriteRun(directory_, so_far.run);
+  if (aborted_.empty()) so_far.run.aborted = reports::kStillRunning;
+  (void)reports::WriteRun(directory_, so_far.run);
   observer_.OnCheckpoint(so_far);
   checkpoint_period_ = std::max<Duration>(1s, kCheckpointSpacing * (env_.Now() - began));
 }
@@ -205,14 +204,13 @@ RunRecord RunRecorder::Judged(RunRecord run) const {
   }
   SortResults(run);
   run.duration = Elapsed();
-  conformance::ApplyDeclarations(acceptance_, run);
+  ApplyDeclarations(acceptance_, run);
   if (baseline_) baseline_->Mark(run);
   run.claim = evidence_.ClaimOf(run, hosts_.front()->settings());
-  conformance::DoubtUndeclared(acceptance_, run, run.claim);
+  DoubtUndeclared(acceptance_, run, run.claim);
   if (release_) release_->Qualify(run, run.claim);
   const ClusterFacts facts = hosts_.front()->Facts();
-  if (options_.shape.quick)
-    AddQuickEvidence(options_.shape, facts.health.value_or(conformance::HealthReport()), run.claim);
+  if (options_.shape.quick) AddQuickEvidence(options_.shape, facts.health.value_or(HealthReport()), run.claim);
   for (const std::string& limit : facts.limits) run.claim.Limit(limit);
   if (!options_.selection.skip.empty()) run.claim.Limit("not checked: --skip " + Join(options_.selection.skip, ","));
   if (baseline_) baseline_->AddToClaim(run);
@@ -234,7 +232,7 @@ ConformResult RunRecorder::Judge() {
   RunRecord& run = result.run;
   AddDocumentation(tests_.selection, run);
   run.findings = ConformanceFindings(run, directory_);
-  std::ranges::move(conformance::FindingsToSettle(run), std::back_inserter(run.findings));
+  std::ranges::move(FindingsToSettle(run), std::back_inserter(run.findings));
   if (options_.shape.quick && facts.health) {
     result.health = facts.health;
     std::ranges::move(HealthFindings(*facts.health), std::back_inserter(run.findings));
@@ -242,8 +240,8 @@ ConformResult RunRecorder::Judge() {
   }
   for (const auto& host : hosts_) result.load += host->Facts().load;
   // The clean-up may take long, and the job may be killed meanwhile.
-  if (result.leaves_objects) (void)WriteRun(directory_, run, result.own);
+  if (result.leaves_objects) (void)reports::WriteRun(directory_, run, result.own);
   return result;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -12,7 +12,7 @@
 #include "reports/acceptance.h"
 #include "reports/pass_trimmer.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 class RunRecorder {
  public:
@@ -32,7 +32,7 @@ class RunRecorder {
   // Records the result of an attempt of this job of the plan. It aborts the run if the cluster is lost.
   void Take(size_t index, reports::TestResult result);
   // Returns the host's jobs that another attempt could change, and announces them to the observer.
-  conformance::JobScheduler::Jobs TestsToRepeat(const BackendHost& host);
+  JobScheduler::Jobs TestsToRepeat(const BackendHost& host);
   bool IsKnownBug(const reports::TestResult& result) const;
   // Writes the results so far. It ignores errors, which the final report will meet again.
   void Checkpoint();
@@ -83,4 +83,4 @@ class RunRecorder {
   reports::PassTrimmer trimmer_;
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -8,7 +8,7 @@
 #include "reference/runtime/posix/posix_env.h"
 #include "reports/literal_text.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using conformance::Entry;
@@ -22,11 +22,11 @@ Status NeedsItsFile(const reports::TestResult& result) {
 // `conform list` shows the behaviours of the latest session of pytest, too.
 Status CheckNamedTests(const ConformOptions& options) {
   const std::optional<RunRecord> session =
-      options.selection.ids.empty() ? std::nullopt : ReadLatestRun(kLatestOfPython);
+      options.selection.ids.empty() ? std::nullopt : reports::ReadLatestRun(reports::kLatestOfPython);
   if (!session || !options.tests.empty()) return Status::Ok();
   for (const reports::TestResult& result : session->results) {
     const bool is_named = std::ranges::count(options.selection.ids, result.id) > 0;
-    if (is_named && !conformance::BuiltinCatalogue().entries.contains(result.id)) return NeedsItsFile(result);
+    if (is_named && !BuiltinCatalogue().entries.contains(result.id)) return NeedsItsFile(result);
   }
   return Status::Ok();
 }
@@ -34,7 +34,7 @@ Status CheckNamedTests(const ConformOptions& options) {
 Status ReadWorlds(const std::string& path, SelectedTests& tests) {
   if (path.empty()) return Status::Ok();
   runtime::posix::PosixEnv env({.name = "kubeproof"});
-  const Result<std::string> text = ReadTextFrom(env.disk(), path);
+  const Result<std::string> text = fixtures::ReadTextFrom(env.disk(), path);
   if (!text.ok()) return text.status();
   Result<std::vector<KeptWorld>> parsed = ParseWorlds(*text);
   if (!parsed.ok()) return {Code::kInvalidArgument, path + ": " + parsed.status().message()};
@@ -45,7 +45,7 @@ Status ReadWorlds(const std::string& path, SelectedTests& tests) {
 
 Status ReadRerun(const ConformOptions& options, SelectedTests& tests) {
   if (options.rerun_from.empty()) return Status::Ok();
-  const Result<RunRecord> earlier = ReadRun(options.rerun_from);
+  const Result<RunRecord> earlier = reports::ReadRun(options.rerun_from);
   if (!earlier.ok()) return earlier.error();
   std::set<std::string>& failed = tests.selection.rerun.emplace();
   for (const reports::TestResult& result : earlier->results) {
@@ -58,7 +58,7 @@ Status ReadRerun(const ConformOptions& options, SelectedTests& tests) {
 
 Status CheckPatterns(const SelectedTests& tests, ConformObserver& observer) {
   const auto is_idle = [&](const std::string& pattern) {
-    const auto matches = [&](const auto& entry) { return conformance::MatchesAnywhere(pattern, entry.first); };
+    const auto matches = [&](const auto& entry) { return MatchesAnywhere(pattern, entry.first); };
     return std::ranges::none_of(tests.python->catalogue().entries, matches);
   };
   for (const std::string& pattern : tests.selection.skip) {
@@ -71,17 +71,17 @@ Status CheckPatterns(const SelectedTests& tests, ConformObserver& observer) {
 }
 
 Status SelectEntries(const ConformOptions& options, SelectedTests& tests) {
-  conformance::Selection selection = tests.selection;
+  Selection selection = tests.selection;
   const bool is_chosen = !selection.ids.empty() || !selection.areas.empty() || !selection.focus.empty();
   if (options.shape.faults && options.backends[0] == fixtures::Backend::kRemote && !is_chosen) {
-    for (const auto& [id, entry] : conformance::BuiltinCatalogue().entries) {
-      if (conformance::IsGenerated(id)) selection.ids.push_back(id);
+    for (const auto& [id, entry] : BuiltinCatalogue().entries) {
+      if (IsGenerated(id)) selection.ids.push_back(id);
     }
   }
   for (const PythonTests::Test& test : tests.python->tests()) {
     if (selection.quick) selection.quick->insert(test.entry.id);
   }
-  Result<std::vector<const Entry*>> entries = conformance::Select(tests.python->catalogue(), selection);
+  Result<std::vector<const Entry*>> entries = Select(tests.python->catalogue(), selection);
   if (!entries.ok()) return entries.error();
   tests.entries = std::move(*entries);
   const auto is_selected = [&](const auto& test) {
@@ -111,10 +111,9 @@ Result<SelectedTests> SelectTests(const ConformOptions& options, ConformObserver
 }
 
 Plan PlanTests(const ConformOptions& options, const SelectedTests& tests, const std::string& directory, Hosts& hosts) {
-  const std::vector<conformance::Behaviour>& behaviours = conformance::RegisteredBehaviours();
+  const std::vector<Behaviour>& behaviours = RegisteredBehaviours();
   std::vector<const Entry*> builtin = tests.entries;
-  std::erase_if(builtin,
-                [](const Entry* entry) { return !conformance::BuiltinCatalogue().entries.contains(entry->id); });
+  std::erase_if(builtin, [](const Entry* entry) { return !BuiltinCatalogue().entries.contains(entry->id); });
   const SeedRange seeds{options.seed, options.seeds};
   Plan plan = tests.worlds.empty() ? MakePlan(builtin, behaviours, hosts, seeds)
                                    : PlanWorlds(tests.worlds, builtin, behaviours, hosts);
@@ -124,4 +123,4 @@ Plan PlanTests(const ConformOptions& options, const SelectedTests& tests, const 
   return plan;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

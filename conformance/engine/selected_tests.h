@@ -9,13 +9,13 @@
 #include "conformance/engine/python_tests.h"
 #include "conformance/engine/run_options.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct SelectedTests {
-  conformance::Selection selection;  // That of the options, narrowed by their rerun and their worlds.
+  Selection selection;  // That of the options, narrowed by their rerun and their worlds.
   std::vector<KeptWorld> worlds;
   std::unique_ptr<PythonTests> python = std::make_unique<PythonTests>();
-  std::vector<const conformance::Entry*> entries;  // They belong to `python->catalogue()`.
+  std::vector<const Entry*> entries;  // They belong to `python->catalogue()`.
 };
 
 // Contacts no cluster. The error is kUnavailable if pytest cannot run, and otherwise kInvalidArgument.
@@ -25,4 +25,4 @@ Result<SelectedTests> SelectTests(const ConformOptions& options, ConformObserver
 // files to `directory`. The plan refers to `tests` and to the hosts.
 Plan PlanTests(const ConformOptions& options, const SelectedTests& tests, const std::string& directory, Hosts& hosts);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

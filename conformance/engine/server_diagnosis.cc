@@ -5,7 +5,7 @@
 #include "reference/client/refusal.h"
 #include "reference/runtime/posix/posix_env.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 std::string DiagnoseApiServer(const client::KubeClientOptions& options) {
   runtime::posix::PosixEnv env({.name = "kubeproof"});
@@ -21,9 +21,9 @@ std::string DiagnoseApiServer(const client::KubeClientOptions& options) {
     if (ready.error().message().find("certificate: certificate has expired") == std::string::npos) return "";
     return "the API server's certificate or its CA has expired; the time here is " + FormatRfc3339(env.Wall());
   }
-  const std::vector<std::string> failing = conformance::health::FailingItems(ready->body);
+  const std::vector<std::string> failing = health::FailingItems(ready->body);
   if (ready->status == 500 && !failing.empty()) {
-    return "the API server is not ready: /readyz fails for " + conformance::health::Enumerate(failing);
+    return "the API server is not ready: /readyz fails for " + health::Enumerate(failing);
   }
   // Only a Status shows that the error is the API server's, and not that of a proxy.
   const auto list = get("/api/v1/namespaces?limit=1");
@@ -31,4 +31,4 @@ std::string DiagnoseApiServer(const client::KubeClientOptions& options) {
   return "the API server fails to read objects: " + client::RefusalOf(*list).message();
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -9,7 +9,7 @@
 #include "fixtures/backends/start_cluster.h"
 #include "reference/api/schema.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 using conformance::Entry;
 using conformance::Job;
@@ -60,7 +60,7 @@ class SimHost : public BackendHost {
     return ReadExperimentOf(shape_, experiment_);
   }
   // A cluster of a job's own is as large as its behaviour needs.
-  conformance::Capabilities Offers(const Entry& entry) const override {
+  Capabilities Offers(const Entry& entry) const override {
     return {{"nodes", std::max<int64_t>(shape_.nodes, NeededNodes(entry))},
             {"members", std::max<int64_t>(shape_.members, Needed(entry, "members"))},
             {"apiservers", std::max<int64_t>(1, Needed(entry, "apiservers"))},
@@ -104,7 +104,7 @@ class SimHost : public BackendHost {
     return InPlanOrder(request, *this, {key, prepare});
   }
 
-  conformance::JobReport Run(const Job& job, const Entry& entry) override {
+  JobReport Run(const Job& job, const Entry& entry) override {
     if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
     if (prepared_) {
       CHECK(std::exchange(prepared_key_, "used") == SimStartKey(shape_, entry, job));
@@ -128,7 +128,7 @@ class SimHost : public BackendHost {
     if (api) options.way_to_api = chaos::ThroughDoors(api, /*guarded=*/false);
     const auto cluster = fixtures::StartCluster(options);
     if (!cluster.ok()) return NotReady(job);
-    return cli::RunUnderExperiment(*experiment_, **cluster, api.get(), job);
+    return RunUnderExperiment(*experiment_, **cluster, api.get(), job);
   }
 
   std::optional<chaos::Experiment> experiment_;
@@ -138,7 +138,7 @@ class SimHost : public BackendHost {
 
 TestResult RunBroken(fixtures::SimCluster& cluster, const Job& job) {
   chaos::Nemesis nemesis(cluster, {.seed = StableHash(job.behaviour.name(), job.seed) ^ job.salt});
-  TestResult result = conformance::RunJob(job, cluster, DisturbanceOf(nemesis));
+  TestResult result = RunJob(job, cluster, DisturbanceOf(nemesis));
   NoteFaults(nemesis, result);
   for (const auto& [effect, count] : cluster.faults()->Effects()) {
     if (count > 0) result.timeline.push_back({{}, std::string(kFaultEffects), effect, std::to_string(count)});
@@ -163,13 +163,13 @@ TestResult WithWorld(fixtures::SimCluster& cluster, const ClusterShape& shape, T
 
 TestResult RunInReadySim(fixtures::SimCluster& cluster, const ClusterShape& shape, const Entry& entry, const Job& job) {
   const bool has_nemesis = shape.faults && !BreaksByItself(entry);
-  return WithWorld(cluster, shape, has_nemesis ? RunBroken(cluster, job) : conformance::RunJob(job, cluster));
+  return WithWorld(cluster, shape, has_nemesis ? RunBroken(cluster, job) : RunJob(job, cluster));
 }
 
 }  // namespace
 
-conformance::Disturbance DisturbanceOf(chaos::Nemesis& nemesis) {
-  conformance::Disturbance disturbance;
+Disturbance DisturbanceOf(chaos::Nemesis& nemesis) {
+  Disturbance disturbance;
   disturbance.gate.settle = [&] { return nemesis.Settle(); };
   disturbance.gate.spare = [&](std::string_view component) { nemesis.Spare(component); };
   disturbance.gate.overlapped = [&](Time since) { return nemesis.Overlapped(since); };
@@ -220,4 +220,4 @@ TestResult RunInSim(fixtures::SimCluster& cluster, const ClusterShape& shape, co
 
 std::unique_ptr<BackendHost> MakeSimHost(const ClusterShape& shape) { return std::make_unique<SimHost>(shape); }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -4,7 +4,7 @@
 
 #include "reports/reason.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 using conformance::Citations;
 using conformance::Ledger;
@@ -61,7 +61,7 @@ StatementResults::Result StatementResults::Of(const Statement& statement) const 
   return repeated.standing < own.standing ? repeated : own;
 }
 
-reports::DocumentationResult StatementResults::OfPages(const conformance::NameSet& pages) const {
+reports::DocumentationResult StatementResults::OfPages(const NameSet& pages) const {
   std::set<std::string_view> counted;
   for (const std::string& page : pages) {
     for (const Statement& statement : ledger_.pages().at(page)) {
@@ -82,15 +82,15 @@ reports::DocumentationResult StatementResults::OfPages(const conformance::NameSe
   return all;
 }
 
-bool CoversWholePages(const conformance::Selection& selection) {
+bool CoversWholePages(const Selection& selection) {
   return selection.ids.empty() && selection.areas.empty() && selection.focus.empty() && !selection.quick &&
          !selection.rerun && selection.shard.count == 1;
 }
 
-void AddDocumentation(const conformance::Selection& selection, reports::RunRecord& run) {
+void AddDocumentation(const Selection& selection, reports::RunRecord& run) {
   const Ledger& ledger = Ledger::Builtin();
   const Citations& citations = Citations::Builtin();
-  conformance::NameSet pages = *ledger.FindPages(selection.pages);
+  NameSet pages = *ledger.FindPages(selection.pages);
   std::set<std::string_view> cited;
   for (const reports::BehaviourNote& note : run.behaviours) {
     const std::set<std::string_view>& ids = citations.StatementsOf(note.id);
@@ -104,12 +104,12 @@ void AddDocumentation(const conformance::Selection& selection, reports::RunRecor
   run.documentation = StatementResults(run, ledger, citations).OfPages(pages);
 }
 
-void ExcuseUndocumented(const conformance::Selection& selection, reports::TestResult& result) {
+void ExcuseUndocumented(const Selection& selection, reports::TestResult& result) {
   if (result.outcome != Outcome::kFail || !result.failed_statements.empty() || selection.bases.empty()) return;
-  const auto entry = conformance::BuiltinCatalogue().entries.find(result.id);
-  if (entry == conformance::BuiltinCatalogue().entries.end() || HasBasis(entry->second, selection.bases)) return;
+  const auto entry = BuiltinCatalogue().entries.find(result.id);
+  if (entry == BuiltinCatalogue().entries.end() || HasBasis(entry->second, selection.bases)) return;
   result.outcome = Outcome::kInconclusive;
   reports::PutExcuse(result, "the test failed at a check that cites no documentation: ");
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -11,7 +11,7 @@
 #include "reports/documentation.h"
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 class StatementResults {
  public:
@@ -21,30 +21,29 @@ class StatementResults {
   };
 
   // All arguments must outlive it.
-  StatementResults(const reports::RunRecord& run, const conformance::Ledger& ledger,
-                   const conformance::Citations& citations);
+  StatementResults(const reports::RunRecord& run, const Ledger& ledger, const Citations& citations);
 
   // A statement that repeats another one has the result of that one, unless its own tests show more.
-  Result Of(const conformance::Statement& statement) const;
-  reports::DocumentationResult OfPages(const conformance::NameSet& pages) const;
+  Result Of(const Statement& statement) const;
+  reports::DocumentationResult OfPages(const NameSet& pages) const;
 
  private:
   Result OfId(std::string_view id) const;
 
-  const conformance::Ledger& ledger_;
-  const conformance::Citations& citations_;
+  const Ledger& ledger_;
+  const Citations& citations_;
   std::map<std::string_view, Result> shown_;
   std::map<std::string_view, bool> applies_;  // by behaviour: whether any of its results is not "not applicable"
 };
 
 // Whether the selection is of whole pages, or of all behaviours. Only then do its counts describe the cluster.
-bool CoversWholePages(const conformance::Selection& selection);
+bool CoversWholePages(const Selection& selection);
 
 // Fills in `run.documentation`: for the selected pages, or else for those that the selected behaviours cite.
-void AddDocumentation(const conformance::Selection& selection, reports::RunRecord& run);
+void AddDocumentation(const Selection& selection, reports::RunRecord& run);
 
 // `--basis documentation` also selects tests that check more than is documented. This takes the verdict from such a
 // test if it has failed outside of its citations.
-void ExcuseUndocumented(const conformance::Selection& selection, reports::TestResult& result);
+void ExcuseUndocumented(const Selection& selection, reports::TestResult& result);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using conformance::Citations;
@@ -62,4 +62,4 @@ TEST(StatementResults, ARepetitionIsCountedOnceInTheTotal) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

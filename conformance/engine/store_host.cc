@@ -4,7 +4,7 @@
 #include "conformance/engine/job_order.h"
 #include "fixtures/backends/start_cluster.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 using conformance::Capabilities;
@@ -53,7 +53,7 @@ class StoreHost : public BackendHost {
     // The names of an earlier run may still be in use there.
     Job salted = job;
     salted.salt = (*store)->env().random().Next();
-    return conformance::RunJob(salted, **store);
+    return RunJob(salted, **store);
   }
 
  private:
@@ -83,7 +83,7 @@ class EtcdHost : public BackendHost {
   JobReport Run(const Job& job, const Entry& entry) override {
     auto cluster = fixtures::StoreCluster::StartAnywhere(
         {.etcd = shape_.etcd_binary, .members = MembersFor(entry), .enclosed = BreaksByItself(entry)});
-    return cluster.ok() ? conformance::RunJob(job, **cluster) : FailedSetup(job, cluster.status().message());
+    return cluster.ok() ? RunJob(job, **cluster) : FailedSetup(job, cluster.status().message());
   }
 
  private:
@@ -99,4 +99,4 @@ std::unique_ptr<BackendHost> MakeStoreHost(const ClusterShape& shape) {
   return std::make_unique<EtcdHost>(shape);
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

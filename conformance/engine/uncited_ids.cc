@@ -5,13 +5,13 @@
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 using api::Value;
 
 std::vector<std::pair<std::string_view, std::string_view>> EmbeddedUncited();
 
-std::vector<UncitedId> UncitedIds(const conformance::Catalogue& catalogue) {
+std::vector<UncitedId> UncitedIds(const Catalogue& catalogue) {
   std::map<std::string, UncitedId> all;
   for (const auto& [id, source] : catalogue.sources) {
     if (id.starts_with("RM-") || id.starts_with("UP:")) all[id] = {id, source.words, "", "no entry cites it"};
@@ -51,4 +51,4 @@ std::string UncitedIdsAsJson(const std::vector<UncitedId>& ids) {
   return api::ToJson(api::Obj({{"uncited", Value::Array(std::move(list))}})) + "\n";
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -6,7 +6,7 @@
 
 #include "conformance/catalogue.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct UncitedId {
   std::string id;
@@ -16,9 +16,9 @@ struct UncitedId {
 };
 
 // Those of conformance/uncited.yaml, and the catalogue's sources that no entry cites; in the order of their IDs.
-std::vector<UncitedId> UncitedIds(const conformance::Catalogue& catalogue);
+std::vector<UncitedId> UncitedIds(const Catalogue& catalogue);
 
 std::string UncitedIdsAsText(const std::vector<UncitedId>& ids);
 std::string UncitedIdsAsJson(const std::vector<UncitedId>& ids);
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -5,18 +5,18 @@
 #include <algorithm>
 #include <filesystem>
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 TEST(UncitedIds, HaveATestThatExistsOrSayWhatIsMissing) {
-  for (const UncitedId& each : UncitedIds(conformance::BuiltinCatalogue())) {
+  for (const UncitedId& each : UncitedIds(BuiltinCatalogue())) {
     EXPECT_FALSE(each.words.empty()) << each.id;
     EXPECT_TRUE(each.test.empty() ? !each.missing.empty() : std::filesystem::exists(each.test)) << each.id;
   }
 }
 
 TEST(UncitedIds, AreListedUntilAnEntryCitesThem) {
-  conformance::Catalogue catalogue;
+  Catalogue catalogue;
   catalogue.sources["UP:NEW-01"] = {.id = "UP:NEW-01", .words = "Something new."};
   const auto is_listed = [&](std::string_view id) {
     return std::ranges::count(UncitedIds(catalogue), id, &UncitedId::id) == 1;
@@ -27,4 +27,4 @@ TEST(UncitedIds, AreListedUntilAnEntryCitesThem) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -7,7 +7,7 @@
 #include "fixtures/backends/start_cluster.h"
 #include "reference/base/mutant.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 using conformance::Entry;
 using conformance::Job;
@@ -19,8 +19,8 @@ namespace {
 // Where a step took an answer that the test cannot do without, it comes at another moment next.
 constexpr uint64_t kMostMoments = 8;
 
-conformance::Disturbance DisturbanceOf(chaos::UpgradeRounds& rounds) {
-  conformance::Disturbance disturbance;
+Disturbance DisturbanceOf(chaos::UpgradeRounds& rounds) {
+  Disturbance disturbance;
   disturbance.gate.settle = [&] { return rounds.Settle(); };
   disturbance.gate.spare = [&](std::string_view) { rounds.SpareKubelets(); };
   disturbance.gate.overlapped = [&](Time since) { return rounds.Overlapped(since); };
@@ -39,17 +39,17 @@ class UpgradeHost : public BackendHost {
     facts_.server = KubernetesVersion(shape_.release) + " to " + KubernetesVersion(shape_.upgrade_to) + " of kubeproof";
   }
 
-  conformance::Capabilities Offers(const Entry& entry) const override { return usual_->Offers(entry); }
+  Capabilities Offers(const Entry& entry) const override { return usual_->Offers(entry); }
 
   std::optional<reports::Lack> Lacks(const Entry& entry) override {
     if (entry.area() == kStoreArea) return "the store is not upgraded";
     if (BreaksByItself(entry)) return "it stops components itself";
-    conformance::Capabilities afterwards = Offers(entry);
+    Capabilities afterwards = Offers(entry);
     afterwards["minor-release"] = shape_.upgrade_to;
-    return conformance::NotApplicable(entry, name(), afterwards);
+    return NotApplicable(entry, name(), afterwards);
   }
 
-  conformance::JobReport Run(const Job& job, const Entry& entry) override {
+  JobReport Run(const Job& job, const Entry& entry) override {
     Job attempt = job;
     for (size_t first = 0;;) {
       const Result<std::unique_ptr<fixtures::Cluster>> cluster = MakeClusterFor(job, entry);
@@ -57,7 +57,7 @@ class UpgradeHost : public BackendHost {
       chaos::UpgradeRounds rounds(**cluster, shape_.release, shape_.upgrade_to,
                                   StableHash(job.behaviour.name(), job.seed) + first * kMostMoments + attempt.salt);
       if (!rounds.SkipTo(first)) return FailedSetup(job, "it is not healthy " + rounds.When());
-      TestResult result = conformance::RunJob(attempt, **cluster, DisturbanceOf(rounds));
+      TestResult result = RunJob(attempt, **cluster, DisturbanceOf(rounds));
       if (result.outcome == Outcome::kInconclusive && ++attempt.salt < kMostMoments) continue;
       if (result.outcome == Outcome::kFail) result.message = rounds.When() + ": " + result.message;
       if (result.outcome != Outcome::kPass || !rounds.Left()) return result;
@@ -87,4 +87,4 @@ std::unique_ptr<BackendHost> MakeUpgradeHost(std::unique_ptr<BackendHost> usual)
   return std::make_unique<UpgradeHost>(std::move(usual));
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

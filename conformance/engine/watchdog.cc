@@ -15,7 +15,7 @@
 #include "fixtures/backends/cluster/waiting.h"
 #include "reference/base/check.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 namespace {
 
 constexpr Duration kLongestSilence = 10s;
@@ -155,4 +155,4 @@ Watchdog::Pause::Pause() {
 
 Watchdog::Pause::~Pause() { sigprocmask(SIG_SETMASK, &before_, nullptr); }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -13,7 +13,7 @@
 
 #include "reference/base/time.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct LastWords {
   int exit_code = 0;
@@ -66,4 +66,4 @@ class Watchdog {
   struct sigaction handler_before_ {};
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -92,7 +92,7 @@ TEST_F(QuickHealthTest, ACriticalPodThatCrashesFailsWithALinkToItsLog) {
   const std::string& evidence = guest_.health().outages[0].evidence;
   EXPECT_THAT(evidence, testing::Not(HasSubstr("no such file")));
   const std::string_view path = Split(std::string_view(evidence).substr(evidence.find("see /") + 4), '\n').front();
-  EXPECT_THAT(cli::ReadFile(std::string(path)).value(), HasSubstr("log: no such file"));
+  EXPECT_THAT(fixtures::ReadFile(std::string(path)).value(), HasSubstr("log: no such file"));
 }
 
 TEST_F(QuickHealthTest, AnotherSystemPodThatCrashesIsAWarning) {

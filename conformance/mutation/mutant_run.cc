@@ -12,7 +12,7 @@
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 using chaos::Mutant;
 using conformance::Entry;
@@ -71,17 +71,17 @@ MutantRun::MutantRun(const MutantRunOptions& options, std::vector<Mutant> mutant
 }
 
 Result<bool> MutantRun::Run() {
-  conformance::Selection selection;
+  Selection selection;
   selection.ids = options_.ids;
   selection.is_complete = options_.statements;
-  auto entries = conformance::Select(conformance::BuiltinCatalogue(), selection);
+  auto entries = Select(BuiltinCatalogue(), selection);
   if (!entries.ok()) return entries.error();
   entries_ = std::move(entries).value();
   env_.HandleSignals([this](int) { pool_.Stop(); });
   const auto run = [this] {
     progress_.Expect(static_cast<int>(trials_.size() - next_trial_));
     return pool_.Run([this] { return Next(); }, [this](size_t task) { return Work(task); },
-                     [this](size_t task, JobEnd end) { Take(task, std::move(end)); });
+                     [this](size_t task, fixtures::JobEnd end) { Take(task, std::move(end)); });
   };
   for (size_t i = 0; i < mutants_.size(); ++i) PlanNamed(i);
   bool completed = run();
@@ -107,7 +107,7 @@ Result<bool> MutantRun::Run() {
 std::vector<PlannedJob> MutantRun::JobsOf(const std::vector<std::string>& ids, bool faults, uint64_t first_seed) {
   std::vector<const Entry*> entries;
   std::ranges::copy_if(entries_, std::back_inserter(entries), [&](const Entry* e) { return Contains(ids, e->id); });
-  const Plan plan = MakePlan(entries, conformance::RegisteredBehaviours(), faults ? faulted_ : plain_,
+  const Plan plan = MakePlan(entries, RegisteredBehaviours(), faults ? faulted_ : plain_,
                              faults ? SeedRange{first_seed, options_.seeds} : SeedRange{1, 1});
   std::vector<PlannedJob> jobs;
   for (size_t index = 0; index < plan.size(); ++index) jobs.push_back(plan.At(index));
@@ -145,7 +145,7 @@ bool MutantRun::FindReached() {
     ReportReachedMutants({});
     return names;
   };
-  const auto take = [&](size_t job, const JobEnd& end) {
+  const auto take = [&](size_t job, const fixtures::JobEnd& end) {
     progress_.Ended(false, env_.Now());
     std::set<std::string>& names = reached_[std::string(jobs[job].job.behaviour.id)];
     for (std::string_view name : Split(end.output, '\n')) names.emplace(name);
@@ -186,7 +186,7 @@ void MutantRun::PlanForStatements(const Entry& entry, const std::map<std::string
       candidates.emplace_back(std::ranges::count(kBroadMutants, m.name) > 0 ? 0 : reach.at(m.name), i);
   }
   std::ranges::sort(candidates);
-  candidates.resize(std::min(candidates.size(), conformance::IsGenerated(entry.id) ? kMutantsOfModel : kMutantsOfTest));
+  candidates.resize(std::min(candidates.size(), IsGenerated(entry.id) ? kMutantsOfModel : kMutantsOfTest));
   const std::vector<PlannedJob> jobs = JobsOf({entry.id}, false);
   for (const auto& [tests, mutant] : candidates) {
     for (const PlannedJob& job : jobs) trials_.push_back({.mutant = mutant, .planned = job, .for_statements = true});
@@ -195,7 +195,7 @@ void MutantRun::PlanForStatements(const Entry& entry, const std::map<std::string
 
 bool MutantRun::HasUnprovenCitations(std::string_view behaviour) const {
   const auto proven = proven_.find(behaviour);
-  return std::ranges::any_of(conformance::Citations::Builtin().StatementsOf(behaviour), [&](std::string_view id) {
+  return std::ranges::any_of(Citations::Builtin().StatementsOf(behaviour), [&](std::string_view id) {
     return proven == proven_.end() || !proven->second.contains(std::string(id));
   });
 }
@@ -235,7 +235,7 @@ std::string MutantRun::Work(size_t task) const {
   return RunAndPrint(t.planned);
 }
 
-void MutantRun::Take(size_t task, JobEnd end) {
+void MutantRun::Take(size_t task, fixtures::JobEnd end) {
   const JobReport ended = ReportOfEnd(tasks_[task].planned.job, std::move(end));
   progress_.Ended(false, env_.Now());
   if (tasks_[task].trial) return TakeTrial(*tasks_[task].trial, ended);
@@ -302,4 +302,4 @@ void MutantRun::NameIdle() {
   }
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

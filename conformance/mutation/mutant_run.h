@@ -20,7 +20,7 @@
 #include "conformance/engine/progress.h"
 #include "fixtures/host/processes/job_pool.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 struct MutantRunOptions {
   std::vector<std::string> ids;  // behaviours to which it is confined
@@ -68,14 +68,14 @@ class MutantRun {
   // False when it was interrupted.
   bool FindReached();
   void PlanOthers(size_t mutant);
-  void PlanForStatements(const conformance::Entry& entry, const std::map<std::string_view, int>& reach);
+  void PlanForStatements(const Entry& entry, const std::map<std::string_view, int>& reach);
   bool HasUnprovenCitations(std::string_view behaviour) const;
   bool Wanted(const Trial& trial) const;
   std::optional<size_t> Next();
   std::string Work(size_t task) const;
-  void Take(size_t task, JobEnd end);
-  void TakeTrial(size_t trial, const conformance::JobReport& ended);
-  void TakeComparison(const PlannedJob& planned, const conformance::JobReport& ended);
+  void Take(size_t task, fixtures::JobEnd end);
+  void TakeTrial(size_t trial, const JobReport& ended);
+  void TakeComparison(const PlannedJob& planned, const JobReport& ended);
   void Note(const Suspicion& suspicion);
   void NameIdle();
   bool IsKilled(const MutantRow& row) const;
@@ -83,13 +83,13 @@ class MutantRun {
   const MutantRunOptions& options_;
   std::vector<chaos::Mutant> mutants_;
   runtime::posix::PosixEnv env_;
-  JobPool pool_;
+  fixtures::JobPool pool_;
   Progress progress_;
   Hosts plain_;
   Hosts faulted_;
   std::unique_ptr<BackendHost> properties_;
   std::unique_ptr<BackendHost> one_seed_;  // of a property, to see it hold without the mutant
-  std::vector<const conformance::Entry*> entries_;
+  std::vector<const Entry*> entries_;
   std::vector<Trial> trials_;
   size_t next_trial_ = 0;
   std::vector<Task> tasks_;
@@ -101,4 +101,4 @@ class MutantRun {
   KillMatrix matrix_;
 };
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

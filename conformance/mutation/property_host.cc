@@ -5,7 +5,7 @@
 #include "reference/base/mutant.h"
 #include "reports/verdict.h"
 
-namespace kp::cli {
+namespace kp::conformance {
 
 using conformance::Entry;
 using conformance::Job;
@@ -18,10 +18,10 @@ class PropertyHost : public BackendHost {
  public:
   explicit PropertyHost(int seeds) : BackendHost(fixtures::Backend::kSim, {}), seeds_(seeds) {}
 
-  conformance::Capabilities Offers(const Entry&) const override { return {}; }
-  conformance::JobReport Run(const Job& job, const Entry&) override {
+  Capabilities Offers(const Entry&) const override { return {}; }
+  JobReport Run(const Job& job, const Entry&) override {
     const Property& property = *properties::FindProperty(job.behaviour.id);
-    TestResult result = conformance::ResultOf(job);
+    TestResult result = ResultOf(job);
     const int seeds = seeds_ > 0 ? seeds_ : property.seeds;
     reports::Claim claim(property.law);
     if (const auto violation = properties::Check(property, job.seed, seeds)) {
@@ -51,4 +51,4 @@ PlannedJob PlanProperty(std::string_view id, uint64_t first_seed, BackendHost& h
   return {job, &none, &host};
 }
 
-}  // namespace kp::cli
+}  // namespace kp::conformance

@@ -5,7 +5,7 @@
 #include "reports/runs/own_directory.h"
 #include "reports/runs/run_folder.h"
 
-namespace kp::cli {
+namespace kp::reports {
 namespace {
 
 namespace fs = std::filesystem;
@@ -30,7 +30,7 @@ bool IsDefaultDirectory(const std::string& baseline) {
 
 }  // namespace
 
-Result<std::optional<reports::RunRecord>> ReadBaselineRun(const std::string& path, const std::string& out) {
+Result<std::optional<RunRecord>> ReadBaselineRun(const std::string& path, const std::string& out) {
   const auto bad = [&](const std::string& why) {
     return Status(Code::kInvalidArgument, "--baseline " + path + ": " + why);
   };
@@ -44,10 +44,10 @@ Result<std::optional<reports::RunRecord>> ReadBaselineRun(const std::string& pat
   }
   std::error_code error;
   if (!fs::exists(path, error)) return bad("it does not exist; for the first run of a job, create an empty directory");
-  if (fs::is_directory(path, error) && fs::is_empty(path, error)) return std::optional<reports::RunRecord>();
-  Result<reports::RunRecord> earlier = ReadRun(path);
+  if (fs::is_directory(path, error) && fs::is_empty(path, error)) return std::optional<RunRecord>();
+  Result<RunRecord> earlier = ReadRun(path);
   if (!earlier.ok()) return bad(earlier.status().message());
   return std::optional(std::move(*earlier));
 }
 
-}  // namespace kp::cli
+}  // namespace kp::reports

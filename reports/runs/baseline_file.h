@@ -6,10 +6,10 @@
 
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::reports {
 
 // Returns nothing for an empty directory, which is how the first run of a CI job starts. It is an error if this run
 // would replace the baseline. `out` is the value of --out, or "".
-Result<std::optional<reports::RunRecord>> ReadBaselineRun(const std::string& path, const std::string& out);
+Result<std::optional<RunRecord>> ReadBaselineRun(const std::string& path, const std::string& out);
 
-}  // namespace kp::cli
+}  // namespace kp::reports

@@ -19,7 +19,7 @@
 #include "reports/runs/report_file.h"
 #include "reports/stored_commands.h"
 
-namespace kp::cli {
+namespace kp::reports {
 namespace {
 
 namespace fs = std::filesystem;
@@ -69,7 +69,7 @@ std::string KindOf(std::string_view command) {
 }
 
 api::Value ReadJson(const fs::path& path) {
-  const Result<std::string> text = ReadText(path.string());
+  const Result<std::string> text = fixtures::ReadText(path.string());
   if (!text.ok()) return {};
   const auto value = api::ParseJson(*text);
   return value.ok() ? *value : api::Value();
@@ -90,7 +90,7 @@ EarlierRun RunIn(const fs::path& directory) {
     std::string_view text = line;
     if (ConsumePrefix(text, R"( "command": )")) {
       const auto command = api::ParseJson(text.substr(0, text.rfind('"') + 1));
-      run.command = command.ok() ? reports::WithCurrentNames(command->AsString()) : "";
+      run.command = command.ok() ? WithCurrentNames(command->AsString()) : "";
     }
     run.has_failed |= text.starts_with(R"(  "outcome": "fail")");
   }
@@ -109,7 +109,7 @@ bool IsRepeatedBy(const EarlierRun& run, const fs::path& directory) {
   const fs::path below = fs::relative(directory, ignored);
   const bool is_below = !below.empty() && *below.begin() != "..";
   return is_below && std::ranges::none_of(Own().words, is_pipe) &&
-         run.command == Redacted("kubeproof " + reports::ShellLine(PublicArguments(Own().words)));
+         run.command == fixtures::Redacted("kubeproof " + ShellLine(fixtures::PublicArguments(Own().words)));
 }
 
 // The subdirectories with the reports of the earlier run's experiments or Python tests, unless those have failed.
@@ -124,7 +124,8 @@ std::vector<fs::path> PartsWithoutFailure(const fs::path& directory) {
       parts.push_back(entry.path());
   }
   // Any other subdirectory may be that of an independent run.
-  const Result<std::string> results = parts.empty() ? std::string() : ReadFile((directory / "results.json").string());
+  const Result<std::string> results =
+      parts.empty() ? std::string() : fixtures::ReadFile((directory / "results.json").string());
   std::erase_if(parts, [&](const fs::path& part) {
     const std::string name = part.filename().string();
     return kind == "chaos run" ? !ParseInt(name) : !results.ok() || !results->contains('"' + name + "/report.html\"");
@@ -173,10 +174,9 @@ Status SetAside(const fs::path& directory, std::string kind, const std::optional
   if (error)
     return {Code::kPermissionDenied, "cannot keep the earlier run in " + directory.string() + ": " + error.message()};
   for (const auto& [name, text] : replaced.value_or(ReplacedReport()).files) {
-    if (Status written = WriteFile((place / name).string(), text); !written.ok()) return written;
+    if (Status written = fixtures::WriteFile((place / name).string(), text); !written.ok()) return written;
   }
-  std::fprintf(stderr, "kubeproof: moved the files of the earlier run to %s\n",
-               reports::Printable(place.string()).c_str());
+  std::fprintf(stderr, "kubeproof: moved the files of the earlier run to %s\n", Printable(place.string()).c_str());
   return Status::Ok();
 }
 
@@ -225,7 +225,7 @@ Status MakeWayForRun(const std::string& directory) {
   for (const char* name : kReportFiles) {
     const std::string path = directory + "/" + name;
     if (!IsOwnReportFile(path)) continue;
-    if (Result<std::string> text = ReadFile(path); text.ok()) replaced.files[name] = std::move(*text);
+    if (Result<std::string> text = fixtures::ReadFile(path); text.ok()) replaced.files[name] = std::move(*text);
   }
   return Status::Ok();
 }
@@ -248,7 +248,7 @@ Status SetAsideEarlierSearch(const std::string& directory, const std::string& se
   if (Own().kind.empty() || !IsOwnReportFile(directory + "/search.json")) return Status::Ok();
   const bool has_failed = (replaced && replaced->has_failed) || !ledger["findings"].empty();
   const bool is_another =
-      !ledger.is_null() && !MayBeSameCommand(reports::WithCurrentNames(ledger["options"].AsString()), settings);
+      !ledger.is_null() && !fixtures::MayBeSameCommand(WithCurrentNames(ledger["options"].AsString()), settings);
   return (has_failed && !resumes) || is_another ? SetAside(directory, Own().kind, replaced) : Status::Ok();
 }
 
@@ -262,4 +262,4 @@ std::vector<std::string> RunsIn(const std::string& directory) {
   return runs;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::reports

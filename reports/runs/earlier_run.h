@@ -8,7 +8,7 @@
 
 #include "reference/base/status.h"
 
-namespace kp::cli {
+namespace kp::reports {
 
 // Names the command of this process by the words after "kubeproof". Until then, no file is moved.
 void SetOwnCommand(const std::vector<std::string>& words);
@@ -34,4 +34,4 @@ Status SetAsideEarlierSearch(const std::string& directory, const std::string& se
 // Returns the directory itself, and then those of the runs that were moved, the latest first.
 std::vector<std::string> RunsIn(const std::string& directory);
 
-}  // namespace kp::cli
+}  // namespace kp::reports

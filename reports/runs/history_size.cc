@@ -7,7 +7,7 @@
 #include "properties/history/binary.h"
 #include "reference/api/codecs/input_size.h"
 
-namespace kp::cli {
+namespace kp::reports {
 namespace {
 
 constexpr int64_t kEventsInBlock = 4096;
@@ -62,4 +62,4 @@ Status CheckHistorySize(const std::string& path, int64_t most) {
                                         "raises the limit, at about 600 MB of memory per million events"};
 }
 
-}  // namespace kp::cli
+}  // namespace kp::reports

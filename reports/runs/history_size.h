@@ -6,7 +6,7 @@
 
 #include "reference/base/status.h"
 
-namespace kp::cli {
+namespace kp::reports {
 
 // Events take some 600 bytes of memory each while they are judged.
 inline constexpr int kMostEvents = 10'000'000;
@@ -17,4 +17,4 @@ size_t LargestHistory(int64_t most_events);
 // kResourceExhausted when the file holds more events than `most`; at once, and in no memory.
 Status CheckHistorySize(const std::string& path, int64_t most);
 
-}  // namespace kp::cli
+}  // namespace kp::reports

@@ -8,7 +8,7 @@
 
 #include "properties/history/binary.h"
 
-namespace kp::cli {
+namespace kp::reports {
 namespace {
 
 class HistorySize : public testing::Test {
@@ -42,4 +42,4 @@ TEST_F(HistorySize, IsCountedInBlocksOfRecordings) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::reports

@@ -15,7 +15,7 @@
 #include "reports/runs/report_file.h"
 #include "reports/runs/run_folder.h"
 
-namespace kp::cli {
+namespace kp::reports {
 namespace {
 
 namespace fs = std::filesystem;
@@ -29,7 +29,7 @@ struct Ownership {
   bool is_new = false;
   fs::path link;  // empty if none points here
   fs::path earlier_target;
-  reports::RunRecord run;
+  RunRecord run;
   std::map<std::string, std::string> unfinished;  // the files of the report without a verdict, by their paths
 };
 
@@ -84,7 +84,7 @@ void WriteUnfinished(const std::string& reason) {
   for (const char* name : kReportFiles) {
     const std::string path = owned.directory + "/" + name;
     if (!IsOwnReportFile(path)) continue;
-    if (Result<std::string> text = ReadFile(path); text.ok()) owned.unfinished[path] = std::move(*text);
+    if (Result<std::string> text = fixtures::ReadFile(path); text.ok()) owned.unfinished[path] = std::move(*text);
   }
 }
 
@@ -92,7 +92,7 @@ bool IsUnfinished(const std::string& path) {
   const auto written = Owned().unfinished.find(path);
   std::error_code error;
   if (written == Owned().unfinished.end() || fs::file_size(path, error) != written->second.size()) return false;
-  const Result<std::string> text = ReadFile(path);
+  const Result<std::string> text = fixtures::ReadFile(path);
   return text.ok() && *text == written->second;
 }
 
@@ -104,7 +104,7 @@ fs::file_time_type LastCheckpointIn(const fs::path& directory) {
 
 }  // namespace
 
-Status TakeDirectory(const DirectoryChoice& choice, reports::RunRecord run) {
+Status TakeDirectory(const DirectoryChoice& choice, RunRecord run) {
   Ownership& owned = Owned() = {};
   if (!choice.named.empty()) {
     if (!TryLock(choice.named))
@@ -118,7 +118,7 @@ Status TakeDirectory(const DirectoryChoice& choice, reports::RunRecord run) {
   owned.run = std::move(run);
   // The other words may have secrets, which are not known before the input has been read.
   owned.run.command = "kubeproof " + OwnKind();
-  owned.run.claim = reports::Claim("the run ends with a result");
+  owned.run.claim = Claim("the run ends with a result");
   WriteUnfinished(kStillRunning);
   return Status::Ok();
 }
@@ -181,4 +181,4 @@ bool IsAlternativeOf(const std::string& reused, const std::string& directory) {
   return ConsumePrefix(rest, reused) && (rest.empty() || (ConsumePrefix(rest, "-") && ParseInt(rest).has_value()));
 }
 
-}  // namespace kp::cli
+}  // namespace kp::reports

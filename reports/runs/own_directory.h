@@ -9,7 +9,7 @@
 #include "reference/base/status.h"
 #include "reports/results.h"
 
-namespace kp::cli {
+namespace kp::reports {
 
 // The `aborted` of a report that is not the run's last.
 inline constexpr char kStillRunning[] = "it was killed, or is still in progress";
@@ -25,7 +25,7 @@ struct DirectoryChoice {
 
 // `run` has the tool and the start time. The only error is that another run has the named directory. If the directory
 // cannot be written, an earlier pass is removed, and the run meets the error again when it writes its report.
-Status TakeDirectory(const DirectoryChoice& choice, reports::RunRecord run);
+Status TakeDirectory(const DirectoryChoice& choice, RunRecord run);
 
 // Returns `otherwise` if the run has no directory.
 std::string OwnDirectory(std::string_view otherwise = "");
@@ -44,4 +44,4 @@ std::vector<std::string> RunsToResume(const std::string& directory);
 // Whether this is `reused` or one of its numbered alternatives.
 bool IsAlternativeOf(const std::string& reused, const std::string& directory);
 
-}  // namespace kp::cli
+}  // namespace kp::reports

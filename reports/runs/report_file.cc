@@ -10,7 +10,7 @@
 #include "properties/history/binary.h"
 #include "reports/runs/earlier_run.h"
 
-namespace kp::cli {
+namespace kp::reports {
 namespace {
 
 namespace fs = std::filesystem;
@@ -76,7 +76,7 @@ Status SetAsideUsersFile(const std::string& path) {
 
 Status WriteReportFile(const std::string& path, const std::string& text) {
   const Status kept = SetAsideUsersFile(path);
-  return kept.ok() ? WriteFile(path, Redacted(text)) : kept;
+  return kept.ok() ? fixtures::WriteFile(path, fixtures::Redacted(text)) : kept;
 }
 
 Status RemoveReportFile(const std::string& path) {
@@ -86,4 +86,4 @@ Status RemoveReportFile(const std::string& path) {
   return kept;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::reports

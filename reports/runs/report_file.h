@@ -6,7 +6,7 @@
 
 #include "reference/base/status.h"
 
-namespace kp::cli {
+namespace kp::reports {
 
 // The first line of the YAML files among them.
 inline constexpr std::string_view kReportComment = "# Written by kubeproof.\n";
@@ -24,4 +24,4 @@ Status SetAsideUsersFile(const std::string& path);
 Status WriteReportFile(const std::string& path, const std::string& text);
 Status RemoveReportFile(const std::string& path);
 
-}  // namespace kp::cli
+}  // namespace kp::reports

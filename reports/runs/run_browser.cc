@@ -8,7 +8,7 @@
 #include "reports/render.h"
 #include "reports/runs/run_folder.h"
 
-namespace kp::cli {
+namespace kp::reports {
 
 namespace {
 
@@ -137,7 +137,7 @@ void RunBrowser::Handle(const transport::HttpRequest& request, const Responder& 
   if (request.method != "GET") return Refuse(responder, 405, "only GET is supported");
   if (request.path == "/") {
     return Send(env_, responder, {{"content-type", "text/html; charset=utf-8"}, {"cache-control", "no-store"}},
-                {{.text = reports::RenderRunIndex(shown_name_, runs_.Runs()), .file = {}}});
+                {{.text = RenderRunIndex(shown_name_, runs_.Runs()), .file = {}}});
   }
   const fs::path found = runs_.Resolve(request.path);
   if (found.empty()) return Refuse(responder, 404, "no such file");
@@ -145,10 +145,10 @@ void RunBrowser::Handle(const transport::HttpRequest& request, const Responder& 
   if (fs::is_regular_file(found, error)) {
     // Unlike the stored report.html, this page is that of the current release.
     if (request.Query("view") == "report") {
-      const Result<reports::RunRecord> run = ReadRun(found.string());
+      const Result<RunRecord> run = ReadRun(found.string());
       if (!run.ok()) return Refuse(responder, 404, "this file is not the results.json of a test run");
       return Send(env_, responder, {{"content-type", "text/html; charset=utf-8"}},
-                  {{.text = reports::RenderHtml(*run), .file = {}}});
+                  {{.text = RenderHtml(*run), .file = {}}});
     }
     return Send(env_, responder, {{"content-type", std::string(ContentType(found.filename().string()))}},
                 {PieceOf(found)});
@@ -161,4 +161,4 @@ void RunBrowser::Handle(const transport::HttpRequest& request, const Responder& 
        Archive(found, runs_.FilesOf(found)));
 }
 
-}  // namespace kp::cli
+}  // namespace kp::reports

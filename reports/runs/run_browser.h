@@ -4,7 +4,7 @@
 #include "reference/transport/http.h"
 #include "reports/runs/run_list.h"
 
-namespace kp::cli {
+namespace kp::reports {
 
 class RunBrowser {
  public:
@@ -26,4 +26,4 @@ std::string_view ContentType(std::string_view name);
 // Whether the Host header names this machine. Guards against DNS rebinding: such a page sends its own host name.
 bool IsLocalHost(std::string_view host);
 
-}  // namespace kp::cli
+}  // namespace kp::reports

@@ -9,7 +9,7 @@
 #include "reports/run_files.h"
 #include "reports/runs/run_folder.h"
 
-namespace kp::cli {
+namespace kp::reports {
 namespace {
 
 namespace fs = std::filesystem;
@@ -22,7 +22,7 @@ class Browser : public testing::Test {
     const history::Recording recording{.name = "register", .backend = "sim", .started = "2025-01-01T00:00:00Z"};
     Write("outside.txt", "secret");
     fs::create_directories(folder_ / "runs/one/logs");
-    for (const auto& [name, text] : reports::RunFiles(recording, {{.checker = "stats", .valid = true}})) {
+    for (const auto& [name, text] : RunFiles(recording, {{.checker = "stats", .valid = true}})) {
       Write("runs/one/" + name, text);
     }
     Write("runs/one/logs/store-0.log", std::string(3'000'000, 'x'));
@@ -37,7 +37,7 @@ class Browser : public testing::Test {
   ~Browser() override { fs::remove_all(folder_); }
 
   void Write(const std::string& path, const std::string& text) {
-    CHECK(WriteFile((folder_ / path).string(), text).ok()) << path;
+    CHECK(fixtures::WriteFile((folder_ / path).string(), text).ok()) << path;
   }
   transport::HttpResponse Get(const std::string& target, const std::string& method = "GET") {
     std::optional<Result<transport::HttpResponse>> answer;
@@ -65,10 +65,9 @@ TEST_F(Browser, ListsEachRunOnce) {
 TEST_F(Browser, TakesTheVerdictOfAHistoryFromItsRecordIfItHasOne) {
   Write("runs/one/results.json", R"({"valid": "true", "seed": 1})");
   EXPECT_EQ(RunList::Open(folder_ / "runs")->Runs().at(0).good, true);
-  const reports::RunRecord run{.command = "kubeproof history record",
-                               .claim = reports::Claim("it is valid").Refute("it crashed")};
+  const RunRecord run{.command = "kubeproof history record", .claim = Claim("it is valid").Refute("it crashed")};
   ASSERT_TRUE(WriteRun(folder_ / "runs/one", run, {.fields = R"({"seed": 1})", .has_page = true}).ok());
-  const reports::RunEntry entry = RunList::Open(folder_ / "runs")->Runs().at(0);
+  const RunEntry entry = RunList::Open(folder_ / "runs")->Runs().at(0);
   EXPECT_EQ(entry.good, false);
   EXPECT_EQ(entry.title + ": " + entry.verdict, "register: it crashed");
 }
@@ -110,4 +109,4 @@ TEST(Browsers, OnlyLocalNamesAreThisMachine) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::reports

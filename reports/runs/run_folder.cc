@@ -9,7 +9,7 @@
 #include "reports/runs/own_directory.h"
 #include "reports/runs/report_file.h"
 
-namespace kp::cli {
+namespace kp::reports {
 namespace {
 
 namespace fs = std::filesystem;
@@ -57,16 +57,16 @@ Result<std::string> MakeRunFolder(const std::string& wanted, WallTime started, s
   return folder.string();
 }
 
-Status WriteRun(const std::string& folder, const reports::RunRecord& run, const OwnFiles& own) {
+Status WriteRun(const std::string& folder, const RunRecord& run, const OwnFiles& own) {
   std::vector<std::pair<const char*, std::string>> files = {
-      {"results.json", reports::RenderJson(run, own.fields)},
-      {"junit.xml", reports::RenderJunit(run)},
-      {"summary.md", own.summary.empty() ? reports::RenderSummary(run) : own.summary}};
-  if (!own.has_page) files.emplace_back("report.html", reports::RenderHtml(run, own.fields));
+      {"results.json", RenderJson(run, own.fields)},
+      {"junit.xml", RenderJunit(run)},
+      {"summary.md", own.summary.empty() ? RenderSummary(run) : own.summary}};
+  if (!own.has_page) files.emplace_back("report.html", RenderHtml(run, own.fields));
   for (const auto& [name, text] : files) {
     if (Status status = WriteReportFile(folder + "/" + name, text); !status.ok()) return status;
   }
-  for (const reports::TestResult& result : run.results) {
+  for (const TestResult& result : run.results) {
     if (result.exploration.counterexample.empty()) continue;
     const std::string text = std::string(kReportComment) + "# replay: " + result.recipe + "\n";
     const std::string path = folder + "/" + CounterexampleName(result);
@@ -75,37 +75,37 @@ Status WriteRun(const std::string& folder, const reports::RunRecord& run, const 
   return Status::Ok();
 }
 
-std::string CounterexampleName(const reports::TestResult& result) {
+std::string CounterexampleName(const TestResult& result) {
   std::string name = "counterexample-" + result.id + "-" + result.backend + "-" + std::to_string(result.seed);
   std::ranges::replace(name, '/', '-');
   return name + ".yaml";
 }
 
 Status WriteRecordedRun(const std::string& folder, const history::Recording& recording,
-                        const std::vector<reports::Judgement>& judgements) {
+                        const std::vector<Judgement>& judgements) {
   std::error_code error;
   fs::create_directories(folder, error);
   if (error) return CannotWrite(folder, error);
   if (Status kept = SetAsideOtherRun(folder); !kept.ok()) return kept;
-  for (const auto& [name, text] : reports::RunFiles(recording, judgements)) {
+  for (const auto& [name, text] : RunFiles(recording, judgements)) {
     if (Status status = WriteReportFile(folder + "/" + name, text); !status.ok()) return status;
   }
   return Status::Ok();
 }
 
-Result<reports::RunRecord> ReadRun(const std::string& path) {
+Result<RunRecord> ReadRun(const std::string& path) {
   const std::string file = fs::is_directory(path) ? path + "/results.json" : path;
-  const Result<std::string> text = ReadText(file);
+  const Result<std::string> text = fixtures::ReadText(file);
   if (!text.ok()) return text.error();
-  Result<reports::RunRecord> run = reports::ParseJson(*text);
+  Result<RunRecord> run = ParseJson(*text);
   if (!run.ok()) return Status(run.error().code(), file + ": " + run.error().message());
   return run;
 }
 
-std::optional<reports::RunRecord> ReadLatestRun(std::string_view latest) {
-  Result<reports::RunRecord> run = ReadRun((kRuns / latest).string());
+std::optional<RunRecord> ReadLatestRun(std::string_view latest) {
+  Result<RunRecord> run = ReadRun((kRuns / latest).string());
   if (!run.ok()) return std::nullopt;
   return std::move(run).value();
 }
 
-}  // namespace kp::cli
+}  // namespace kp::reports

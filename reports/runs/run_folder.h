@@ -8,7 +8,7 @@
 #include "reports/results.h"
 #include "reports/run_files.h"
 
-namespace kp::cli {
+namespace kp::reports {
 
 // Names in runs/ of the newest run of the conformance tests, and of behaviours that are tested in Python.
 inline constexpr std::string_view kLatest = "latest";
@@ -24,17 +24,17 @@ struct OwnFiles {
   bool has_page = false;     // report.html is left as it is
   std::string summary = {};  // replaces the usual text of summary.md
 };
-Status WriteRun(const std::string& folder, const reports::RunRecord& run, const OwnFiles& own = {});
+Status WriteRun(const std::string& folder, const RunRecord& run, const OwnFiles& own = {});
 // The file in which WriteRun saves the counterexample of a result that has one.
-std::string CounterexampleName(const reports::TestResult& result);
+std::string CounterexampleName(const TestResult& result);
 
 // A recorded run and what its checkers said, as reports/run_files.h has it. Makes the folder when it is missing.
 Status WriteRecordedRun(const std::string& folder, const history::Recording& recording,
-                        const std::vector<reports::Judgement>& judgements);
+                        const std::vector<Judgement>& judgements);
 
 // Of a folder or of a results.json.
-Result<reports::RunRecord> ReadRun(const std::string& path);
+Result<RunRecord> ReadRun(const std::string& path);
 // What `latest` points to; nothing when there is no run.
-std::optional<reports::RunRecord> ReadLatestRun(std::string_view latest = kLatest);
+std::optional<RunRecord> ReadLatestRun(std::string_view latest = kLatest);
 
-}  // namespace kp::cli
+}  // namespace kp::reports

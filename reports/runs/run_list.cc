@@ -9,7 +9,7 @@
 #include "fixtures/host/files/whole_file.h"
 #include "reports/run_files.h"
 
-namespace kp::cli {
+namespace kp::reports {
 
 namespace {
 
@@ -20,8 +20,7 @@ constexpr size_t kMostRuns = 2'000;           // newest first; a page of more he
 constexpr size_t kMostFiles = 1'000;          // of a run
 constexpr size_t kMostRunsInHistories = 300;  // each can have thousands of tests
 constexpr std::string_view kResultsFile = "results.json";
-constexpr std::string_view kRunFiles[] = {kResultsFile, reports::kVerdictsFile, reports::kHistoryFile,
-                                          reports::kLongHistoryFile};
+constexpr std::string_view kRunFiles[] = {kResultsFile, kVerdictsFile, kHistoryFile, kLongHistoryFile};
 
 bool IsHidden(const fs::path& path) { return path.filename().string().starts_with("."); }
 
@@ -64,7 +63,7 @@ std::string Beginning(const fs::path& path) {
 }
 
 std::string Whole(const fs::path& path) {
-  Result<std::string> text = ReadFile(path.string());
+  Result<std::string> text = fixtures::ReadFile(path.string());
   return text.ok() ? *std::move(text) : "";
 }
 
@@ -77,7 +76,7 @@ Result<RunList> RunList::Open(const std::string& folder) {
   return RunList(root);
 }
 
-std::vector<reports::RunEntry> RunList::Runs() const {
+std::vector<RunEntry> RunList::Runs() const {
   std::vector<fs::path> runs;
   Collect(root_, 0, runs);
   std::vector<std::pair<WallTime, fs::path>> written;
@@ -85,11 +84,10 @@ std::vector<reports::RunEntry> RunList::Runs() const {
   for (const fs::path& run : runs) written.emplace_back(WrittenAt(run), run);
   std::ranges::sort(written, std::greater<>());
   if (written.size() > kMostRuns) written.resize(kMostRuns);
-  std::multimap<WallTime, reports::RunEntry, std::greater<>> by_start;
+  std::multimap<WallTime, RunEntry, std::greater<>> by_start;
   for (const auto& [time, run] : written) {
-    reports::RunEntry entry =
-        reports::DescribeRun(Whole(run / kResultsFile), Whole(run / reports::kVerdictsFile),
-                             Beginning(run / reports::kHistoryFile) + Beginning(run / reports::kLongHistoryFile));
+    RunEntry entry = DescribeRun(Whole(run / kResultsFile), Whole(run / kVerdictsFile),
+                                 Beginning(run / kHistoryFile) + Beginning(run / kLongHistoryFile));
     entry.path = fs::relative(run, root_).string();
     for (const fs::path& file : FilesOf(run)) {
       std::error_code ignored;
@@ -101,7 +99,7 @@ std::vector<reports::RunEntry> RunList::Runs() const {
     // Recordings have only whole seconds. Within a second, the order of writing remains.
     by_start.emplace(std::chrono::floor<std::chrono::seconds>(started.ok() ? *started : time), std::move(entry));
   }
-  std::vector<reports::RunEntry> entries;
+  std::vector<RunEntry> entries;
   entries.reserve(by_start.size());
   for (auto& [started, entry] : by_start) entries.push_back(std::move(entry));
   return entries;
@@ -137,4 +135,4 @@ std::vector<fs::path> RunList::FilesOf(const fs::path& run) const {
   return files;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::reports

@@ -7,7 +7,7 @@
 
 #include "reports/run_index.h"
 
-namespace kp::cli {
+namespace kp::reports {
 
 class RunList {
  public:
@@ -16,7 +16,7 @@ class RunList {
 
   // Newest first. A run is a folder with a results.json, a verdicts.json or a history; folders inside of a run are not
   // runs.
-  std::vector<reports::RunEntry> Runs() const;
+  std::vector<RunEntry> Runs() const;
   // A path below the folder; "" if the file does not exist, is hidden, or is outside of the folder after resolving
   // "..", "//" and symbolic links.
   std::filesystem::path Resolve(std::string_view path) const;
@@ -28,4 +28,4 @@ class RunList {
   std::filesystem::path root_;  // canonical
 };
 
-}  // namespace kp::cli
+}  // namespace kp::reports

@@ -49,18 +49,18 @@ Status ReadAccepted(const std::string& given) {
   std::vector<std::string> rules;
   for (const auto& [rule, meaning] : charts::FindingKinds()) rules.push_back(rule);
   for (const reports::AcceptanceEntry& entry : AcceptedFindings().entries()) {
-    const std::string meant = ClosestName(entry.rule, rules);
+    const std::string meant = fixtures::ClosestName(entry.rule, rules);
     if (entry.rule.find('*') != std::string::npos || meant.starts_with(entry.rule) || entry.rule.starts_with(meant))
       continue;
     return {Code::kInvalidArgument,
-            "there is no finding " + Quote(entry.rule) + " to accept" + DidYouMean(entry.rule, rules)};
+            "there is no finding " + Quote(entry.rule) + " to accept" + fixtures::DidYouMean(entry.rule, rules)};
   }
   return Status::Ok();
 }
 
 Status ReadProvided(charts::Provided& provided) {
   if (!charts::Exists(charts::kProvidedFile)) return Status::Ok();
-  const auto text = ReadText(charts::kProvidedFile);
+  const auto text = fixtures::ReadText(charts::kProvidedFile);
   const auto parsed = text.ok() ? charts::Provided::Parse(*text) : text.status();
   if (!parsed.ok())
     return {Code::kInvalidArgument, std::string(charts::kProvidedFile) + ": " + parsed.status().message()};
@@ -83,10 +83,10 @@ class FileAuditRun {
     options.plan.paths = files_.paths;
     options.plan.deployment.ns = command_.ground.ns;
     options.life.scratch = scratch_->path();
-    options.plan.building = {{scratch_->path(), UserCache("charts"), files_.is_offline || command_.plan,
+    options.plan.building = {{scratch_->path(), fixtures::UserCache("charts"), files_.is_offline || command_.plan,
                               command_.plan && !files_.is_offline},
                              options.life.control_plane.release,
-                             files_.jobs > 0 ? files_.jobs : Cores()};
+                             files_.jobs > 0 ? files_.jobs : fixtures::Cores()};
     if (!command_.plan) {  // a dry run installs no release
       const auto stock = files_.stock.Resolve();
       if (!stock.ok()) return {Code::kUnavailable, stock.status().message()};
@@ -98,7 +98,7 @@ class FileAuditRun {
 
   int Run(const std::vector<std::string>& arguments) {
     if (command_.plan) return ShowSteps();
-    if (command_.output.empty() && KeepsOut()) AbandonDirectory();
+    if (command_.output.empty() && KeepsOut()) reports::AbandonDirectory();
     reports::RunRecord record = BeginRun(arguments);
     record.backends = {files_.stock.given() ? "process" : "sim"};
     record.seed = 1;
@@ -114,14 +114,15 @@ class FileAuditRun {
     const api::Value result = charts::ResultValue(outcomes, record);
     const std::string json = api::ToPrettyJson(result) + "\n";
     if (command_.format == "json") std::fputs(json.c_str(), stdout);
-    const auto directory =
-        MakeRunFolder(ReportDirectory(record), record.started, command_.output.empty() && KeepsOut() ? "" : kLatest);
+    const auto directory = reports::MakeRunFolder(ReportDirectory(record), record.started,
+                                                  command_.output.empty() && KeepsOut() ? "" : reports::kLatest);
     const std::string provided = (directory.ok() ? *directory : "") + "/provided.yaml";
-    Status written = directory.ok() ? WriteReportFile(*directory + "/audit.json", json) : directory.status();
-    if (written.ok()) written = WriteReportFile(*directory + "/audit.sarif", Sarif());
-    if (written.ok()) written = WriteReportFile(*directory + "/report.html", chaos::audit::ResultPage(result, record));
+    Status written = directory.ok() ? reports::WriteReportFile(*directory + "/audit.json", json) : directory.status();
+    if (written.ok()) written = reports::WriteReportFile(*directory + "/audit.sarif", Sarif());
+    if (written.ok())
+      written = reports::WriteReportFile(*directory + "/report.html", chaos::audit::ResultPage(result, record));
     if (written.ok() && !outcomes.unresolved().empty())
-      written = WriteReportFile(provided, files_.options.provided.TextWith(outcomes.unresolved()));
+      written = reports::WriteReportFile(provided, files_.options.provided.TextWith(outcomes.unresolved()));
     if (std::error_code error; written.ok() && outcomes.unresolved().empty()) fs::remove(provided, error);
     if (!written.ok()) codes_.push_back(Complain("audit", written.message(), kEnvironment));
     std::fputs(charts::OverviewText(outcomes, provided, IsVerbose()).c_str(), text_);
@@ -173,16 +174,17 @@ class FileAuditRun {
     for (const charts::Audited& audited : all) charts::Append(findings, charts::InFilesOfRepository(audited));
     const bool is_complete = std::ranges::all_of(all, [](const auto& each) { return each.life.error.ok(); });
     const std::string root = charts::GitRootOf(".");
-    return Redacted(reports::RenderSarif(findings, {std::string(Version()), root.empty() ? Absolute(".") : root,
-                                                    Absolute("."), charts::FindingKinds(), is_complete}));
+    return fixtures::Redacted(
+        reports::RenderSarif(findings, {std::string(Version()), root.empty() ? fixtures::Absolute(".") : root,
+                                        fixtures::Absolute("."), charts::FindingKinds(), is_complete}));
   }
 
   static void Tolerate(charts::Audited& audited) {
-    Redaction::OfProcess().KeepReadable(audited.path);
+    fixtures::Redaction::OfProcess().KeepReadable(audited.path);
     for (charts::Finding& finding : audited.life.findings) {
       finding.result = charts::ResultId(audited, finding.check);
       Excuse(finding);
-      Redaction::OfProcess().KeepReadable(finding.location.file);
+      fixtures::Redaction::OfProcess().KeepReadable(finding.location.file);
     }
   }
 

@@ -24,7 +24,7 @@ namespace {
 using chaos::NodeAgent;
 
 struct InstallFlags {
-  Ground ground;
+  chaos::Ground ground;
   Duration timeout{};
   ImageDelivery image;
   AgentChoices choices;
@@ -121,7 +121,7 @@ int AwaitAgents(fixtures::Cluster& cluster, const InstallFlags& flags) {
 
 // Returns an exit code. It is checked before anything is built, pushed or changed.
 int CheckCluster(const InstallFlags& flags) {
-  const auto ground = ReachCluster(flags.ground);
+  const auto ground = chaos::ReachCluster(flags.ground);
   if (!ground.ok()) return Unavailable(ground.status());
   if (Status may = chaos::CheckMayInstall(*ground->cluster, flags.choices.namespaces); !may.ok())
     return Unavailable(may);
@@ -175,7 +175,7 @@ int InstallAgents(const InstallFlags& flags) {
     options.architecture = kArchitecture;
     options.pull_policy = flags.image.pull_policy();
   }
-  const auto ground = ReachCluster(flags.ground);
+  const auto ground = chaos::ReachCluster(flags.ground);
   if (!ground.ok()) return Unavailable(ground.status());
   if (Status applied = Apply(*ground->cluster, flags, options); !applied.ok()) return Unavailable(applied);
   const int code = AwaitAgents(*ground->cluster, flags);
@@ -189,7 +189,7 @@ int ManageAgents(int argc, char** argv) {
   const auto flags = ParseInstallFlags(argc, argv);
   if (!flags.ok()) return Complain("chaos agent", flags.status().message(), kUsage);
   if (verb == "install") return InstallAgents(*flags);
-  const auto ground = ReachCluster(flags->ground);
+  const auto ground = chaos::ReachCluster(flags->ground);
   if (!ground.ok()) return Unavailable(ground.status());
   if (verb == "status") return PrintAgents(chaos::InspectAgents(*ground->cluster));
   if (Status removed = chaos::RemoveAgents(*ground->cluster, flags->timeout); !removed.ok())

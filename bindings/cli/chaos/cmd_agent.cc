@@ -130,9 +130,9 @@ Result<std::unique_ptr<client::KubeClient>> Connect(runtime::Env& env, const Age
     if (!own.ok()) return own.status();
     path = *own;
   }
-  auto login = KubeconfigLogin::Read(path, agent.context);
+  auto login = fixtures::KubeconfigLogin::Read(path, agent.context);
   if (!login.ok()) return login.status();
-  const auto kept = std::make_shared<KubeconfigLogin>(*std::move(login));
+  const auto kept = std::make_shared<fixtures::KubeconfigLogin>(*std::move(login));
   const auto create = [&env, kept]() -> Result<std::unique_ptr<client::KubeClient>> {
     const auto options = kept->LogIn();
     return options.ok() ? client::KubeClient::Create(env, *options) : options.status();

@@ -33,11 +33,11 @@ using chaos::Experiment;
 
 // Somebody else's cluster is broken by the agents of its nodes.
 Result<Experiment> ReadFor(const ChaosFlags& flags, const std::string& name) {
-  const Ground& ground = flags.trial.ground;
-  Result<Experiment> experiment = ReadExperiment(name, flags.targets);
+  const chaos::Ground& ground = flags.trial.ground;
+  Result<Experiment> experiment = chaos::ReadExperiment(name, flags.targets);
   if (experiment.ok() && !flags.trial.target.empty()) experiment = PointedAt(flags.trial.target, ground, *experiment);
-  if (experiment.ok()) experiment = InNamespaceOf(ground, *experiment);
-  if (experiment.ok() && !flags.only.empty()) experiment = WithOnlyFaults(flags.only, *experiment);
+  if (experiment.ok()) experiment = chaos::InNamespaceOf(ground, *experiment);
+  if (experiment.ok() && !flags.only.empty()) experiment = chaos::WithOnlyFaults(flags.only, *experiment);
   if (!experiment.ok()) return experiment;
   experiment->allows_data_loss |= flags.allow_data_loss;
   if (ground.foreign()) {
@@ -123,8 +123,8 @@ int Plan(const ChaosFlags& flags) {
   for (const std::string& name : flags.experiments) {
     auto experiment = ReadFor(flags, name);
     if (!experiment.ok()) return CannotRead(experiment.status(), flags);
-    const Ground& ground = flags.trial.ground;
-    for (const std::string& message : CheckObjectFields(*experiment)) {
+    const chaos::Ground& ground = flags.trial.ground;
+    for (const std::string& message : chaos::CheckObjectFields(*experiment)) {
       // Another API server than the bundled one may know more fields.
       if (!ground.foreign() && !ground.stock.any()) return Complain("chaos", name + ": " + message, kUsage);
       std::fprintf(stderr, "warning: %s\n", message.c_str());
@@ -145,7 +145,7 @@ Status Allows(const Experiment& experiment, const ChaosFlags& flags) {
     return {Code::kFailedPrecondition,
             "this experiment injects faults into your cluster; read the plan, then add --allow-disruptive"};
   }
-  return CheckContext(experiment, flags.trial.ground);
+  return chaos::CheckContext(experiment, flags.trial.ground);
 }
 
 // Whether behaviours of the catalogue hold meanwhile, in place of the steady state.
@@ -207,7 +207,7 @@ int Run(const ChaosFlags& flags) {
     options.is_last = flags.experiments.size() == 1;
     const TrialEnd end = TryExperiment(experiment, options);
     report.End(end.code, end.run);
-    if (!LocalRun::StoppedBy().empty()) break;
+    if (!chaos::LocalRun::StoppedBy().empty()) break;
   }
   return report.Finish();
 }
@@ -223,7 +223,7 @@ int DryRun(const ChaosFlags& flags) {
 int ShowCoverage(const ChaosFlags& flags) {
   std::vector<Experiment> experiments;
   for (const std::string& name : flags.experiments) {
-    auto experiment = ReadExperiment(name, flags.targets);
+    auto experiment = chaos::ReadExperiment(name, flags.targets);
     if (!experiment.ok()) return Complain("chaos", experiment.status().message(), kUsage);
     experiments.push_back(*std::move(experiment));
   }
@@ -311,7 +311,7 @@ int RunChaos(int argc, char** argv) {
     return action == "convert" ? PrintConverted(names[0], flags->targets)
                                : PrintSchedule(names[0], flags->targets, flags->schedule, flags->trial.ground);
   }
-  if (action == "plan") OnMissingRelease(MissingRelease::kAssume);
+  if (action == "plan") fixtures::OnMissingRelease(fixtures::MissingRelease::kAssume);
   const Result<fixtures::StockOptions> stock = flags->trial.ground.stock_flags.Resolve();
   if (!stock.ok()) return Complain("chaos", stock.status().message(), kEnvironment);
   flags->trial.ground.stock = *stock;

@@ -40,10 +40,10 @@ CombinedReport::CombinedReport(std::string directory, std::vector<std::string> n
 std::string CombinedReport::Begin() {
   if (!Combines()) return directory_;
   // Finish reports a directory that cannot be created.
-  if (const auto made = MakeRunFolder(directory_, all_.started); made.ok()) directory_ = *made;
+  if (const auto made = reports::MakeRunFolder(directory_, all_.started); made.ok()) directory_ = *made;
   if (directory_.empty()) return directory_;
   // An earlier run's results must not count. If they cannot be moved, the experiment cannot write there either.
-  if (SetAsideOtherRun(Subdirectory()).ok()) (void)RemoveReportFile(Subdirectory() + "/results.json");
+  if (reports::SetAsideOtherRun(Subdirectory()).ok()) (void)reports::RemoveReportFile(Subdirectory() + "/results.json");
   return Subdirectory();
 }
 
@@ -51,7 +51,7 @@ void CombinedReport::End(int code, std::optional<reports::RunRecord> run) {
   const std::string& name = names_[codes_.size()];
   const bool is_error = code == kUsage || code == kEnvironment;
   if (Combines() && !run && !is_error && !directory_.empty()) {
-    if (const Result<reports::RunRecord> written = ReadRun(Subdirectory()); written.ok()) run = *written;
+    if (const Result<reports::RunRecord> written = reports::ReadRun(Subdirectory()); written.ok()) run = *written;
   }
   codes_.push_back(code);
   if (!Combines()) return;
@@ -72,7 +72,8 @@ void CombinedReport::End(int code, std::optional<reports::RunRecord> run) {
     all_.aborted = run ? run->aborted : is_error ? "the experiment " + name + " ended without a result" : "";
   }
   // In case this process is killed. Finish reports a directory that cannot be written.
-  if (!directory_.empty() && MakeRunFolder(directory_, all_.started).ok()) (void)WriteRun(directory_, Record());
+  if (!directory_.empty() && reports::MakeRunFolder(directory_, all_.started).ok())
+    (void)reports::WriteRun(directory_, Record());
 }
 
 reports::RunRecord CombinedReport::Record() const {

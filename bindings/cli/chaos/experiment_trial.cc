@@ -44,7 +44,7 @@ void PrintApiProxy(const std::string& kubeconfig) {
 chaos::EngineOptions EngineOptionsOf(const TrialOptions& options) {
   return {.ground = options.ground,
           .run = {.seed = options.seed,
-                  .stopped = LocalRun::StoppedBy,
+                  .stopped = chaos::LocalRun::StoppedBy,
                   .run_id = options.run_id,
                   .on_step = Print,
                   .is_released = options.hold ? HasInput : nullptr,
@@ -78,11 +78,12 @@ bool IsStream(const std::string& path) {
 
 // Returns the file for a replay. It is a private one if the copy in the report lacks any value.
 Result<std::string> SaveCopy(const std::string& folder, const std::string& name, const api::Value& experiment) {
-  const std::string exact = std::string(kReportComment) + api::ToYaml(experiment);
-  const std::string shown = Redacted(std::string(kReportComment) + api::ToYaml(PublicExperiment(experiment)));
-  if (Status written = WriteReportFile(folder + "/" + name, shown); !written.ok()) return written;
+  const std::string exact = std::string(reports::kReportComment) + api::ToYaml(experiment);
+  const std::string shown =
+      fixtures::Redacted(std::string(reports::kReportComment) + api::ToYaml(fixtures::PublicExperiment(experiment)));
+  if (Status written = reports::WriteReportFile(folder + "/" + name, shown); !written.ok()) return written;
   if (shown == exact) return folder + "/" + name;
-  Result<std::string> saved = PrivateText(exact).Save(name);
+  Result<std::string> saved = fixtures::PrivateText(exact).Save(name);
   if (saved.ok()) return saved;
   Complain("chaos", "warning: " + name + " lacks private values: " + saved.status().message(), kEnvironment);
   return folder + "/" + name;
@@ -118,7 +119,7 @@ TrialEnd ReportSeed(const Experiment& experiment, const TrialOptions& options, c
     std::printf("seed %s:\n", std::to_string(record.seed).c_str());
     std::ranges::for_each(record.results.front().steps, Print);
   }
-  const auto folder = MakeRunFolder(options.output, record.started);
+  const auto folder = reports::MakeRunFolder(options.output, record.started);
   const Status written = folder.ok() ? KeepInputs(experiment, options, *folder, result) : Status::Ok();
   const int problem = written.ok() ? kNothingToJudge : Complain("chaos", written.message(), kEnvironment);
   const std::string replay = options.hold ? "" : record.results.front().recipe;
@@ -147,7 +148,7 @@ std::vector<std::string> ClusterFlags::Words() const {
 
 TrialEnd TryExperiment(const Experiment& experiment, const TrialOptions& options) {
   std::printf("%s: %s\n", experiment.name.c_str(), experiment.about.c_str());
-  const LocalRun run(experiment.name);
+  const chaos::LocalRun run(experiment.name);
   Result<chaos::EngineResult> result = chaos::RunExperiment(experiment, EngineOptionsOf(options));
   if (!result.ok()) {
     const bool is_environment = result.status().code() == Code::kUnavailable;

@@ -13,7 +13,7 @@
 namespace kp::cli {
 
 // The flags that select a cluster.
-struct ClusterFlags : Ground {
+struct ClusterFlags : chaos::Ground {
   StockFlags stock_flags = {};
 
   // Returns them as they were given.

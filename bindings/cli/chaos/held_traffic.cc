@@ -44,20 +44,21 @@ Status MeasureUntilInput(fixtures::Cluster& cluster, chaos::GuardedTraffic& traf
 
 }  // namespace
 
-int HoldTraffic(const std::string& file, const Ground& ground) {
-  const auto read = ReadExperimentFile(file);
+int HoldTraffic(const std::string& file, const chaos::Ground& ground) {
+  const auto read = chaos::ReadExperimentFile(file);
   if (!read.ok()) return Complain("chaos", read.status().message(), kUsage);
   const chaos::Experiment& experiment = read->experiment;
   if (experiment.traffic.size() != 1 || !ground.foreign())
     return Complain("chaos", "--hold needs one entry in spec.traffic, and --kubeconfig or --context", kUsage);
-  const auto reached = ReachCluster(ground);
+  const auto reached = chaos::ReachCluster(ground);
   if (!reached.ok()) return Complain("chaos", reached.status().message(), kEnvironment);
   fixtures::Cluster& cluster = *reached->cluster;
   const auto route = chaos::FindRoute(cluster, experiment.traffic.front());
   if (!route.ok()) return Complain("chaos", route.status().message(), kUsage);
-  const LocalRun local(experiment.name);
+  const chaos::LocalRun local(experiment.name);
   chaos::GuardedTraffic traffic(cluster, ground, *route, 2 * chaos::kTrafficPodStartTime + kLongestHold, {});
-  Status status = traffic.Start(experiment.name, {}, [](const std::string& name) { return Variable(name.c_str()); });
+  Status status =
+      traffic.Start(experiment.name, {}, [](const std::string& name) { return fixtures::Variable(name.c_str()); });
   if (status.ok()) status = MeasureUntilInput(cluster, traffic);
   if (Status removed = traffic.Remove(); status.ok()) status = removed;
   return status.ok() ? kNothingToJudge : Complain("chaos", status.message(), kEnvironment);

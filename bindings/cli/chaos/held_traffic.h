@@ -9,6 +9,6 @@ namespace kp::cli {
 
 // Starts the only traffic of an experiment's file, and prints a line of JSON with its baseline. When the standard input
 // has a line or ends, it prints another one with the results, and removes the pod. Returns the exit code.
-int HoldTraffic(const std::string& file, const Ground& ground);
+int HoldTraffic(const std::string& file, const chaos::Ground& ground);
 
 }  // namespace kp::cli

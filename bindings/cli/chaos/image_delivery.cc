@@ -27,15 +27,16 @@ int CannotDeliver(std::string_view command, const Status& status) {
 // Builds the image in a store of its own, and pushes it or writes it to `archive`.
 int BuildAndSend(std::string_view command, const ImageDelivery& image, const std::string& directory,
                  const std::string& archive) {
-  const auto login = image.pushes() ? RegistryLogin(image.name, image.docker_config) : std::string();
+  const auto login = image.pushes() ? fixtures::RegistryLogin(image.name, image.docker_config) : std::string();
   if (!login.ok()) return Complain(command, login.status().message(), kUsage);
   const auto send = [&]() -> int {
-    const ImageSource source{directory + "/images", image.name};
+    const fixtures::ImageSource source{directory + "/images", image.name};
     containers::ImageStore store(source.store);
     const Status built = chaos::BuildAgentImage(store, image.name, image.layer);
     if (!built.ok()) return CannotDeliver(command, built);
-    const auto sent = image.pushes() ? PushImage(source, {image.name, *login, image.ca_file, image.host_folders})
-                                     : ExportImage(source, image.name, archive);
+    const auto sent = image.pushes()
+                          ? fixtures::PushImage(source, {image.name, *login, image.ca_file, image.host_folders})
+                          : fixtures::ExportImage(source, image.name, archive);
     if (sent.status().code() == Code::kInvalidArgument) return Complain(command, sent.status().message(), kUsage);
     if (!sent.ok()) return CannotDeliver(command, sent.status());
     std::printf("%s %s for %s\n", image.pushes() ? "pushed" : "built", sent->c_str(), kPlatform);
@@ -47,7 +48,7 @@ int BuildAndSend(std::string_view command, const ImageDelivery& image, const std
     if (const auto code = fixtures::AmongOwnUsers(send); code.ok()) return *code;
   }
   // PushImage and ExportImage install signal handlers, which must not outlast them.
-  const ProcessEnd end = InOwnProcess(send);
+  const fixtures::ProcessEnd end = fixtures::InOwnProcess(send);
   return end.signal.empty() ? end.code : kAborted;
 }
 
@@ -85,7 +86,7 @@ int DeliverImage(std::string_view command, const ImageDelivery& image) {
     std::printf("load it on every node, for example with: kind load image-archive %s\n", archive.c_str());
     return kPass;
   }
-  const auto loaded = OutputOf({"/bin/sh", "-c", image.load + " \"$1\"", "sh", archive}, {});
+  const auto loaded = fixtures::OutputOf({"/bin/sh", "-c", image.load + " \"$1\"", "sh", archive}, {});
   return loaded.ok() ? kPass : Complain(command, "--load: " + loaded.status().message(), kEnvironment);
 }
 

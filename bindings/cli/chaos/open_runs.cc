@@ -13,7 +13,7 @@ namespace {
 
 int NoCluster(const Status& status) { return Complain("chaos", status.message(), kEnvironment); }
 
-void PrintRun(const chaos::OpenRun& run, const Ground& ground, const std::string& remark) {
+void PrintRun(const chaos::OpenRun& run, const chaos::Ground& ground, const std::string& remark) {
   std::printf("%s, begun %s%s%s\n", run.experiment.name.c_str(), run.started.c_str(),
               chaos::IsTrusted(run, ground) ? "" : (" in " + run.ns).c_str(),
               remark.empty() ? "" : (": " + remark).c_str());
@@ -28,7 +28,7 @@ std::string RemarkOn(const chaos::OpenRun& run, chaos::RunCleanup cleanup) {
 }
 
 int StopOnMachine(const std::vector<std::string>& names) {
-  const auto stopped = StopLocalRuns(names);
+  const auto stopped = chaos::StopLocalRuns(names);
   if (!stopped.ok()) return Complain("chaos", stopped.status().message(), kEnvironment);
   if (stopped->empty()) return Complain("chaos", "no such experiment is running on this machine", kFailures);
   for (const std::string& name : *stopped) std::printf("stopping %s\n", name.c_str());
@@ -37,16 +37,16 @@ int StopOnMachine(const std::vector<std::string>& names) {
 
 }  // namespace
 
-int ListOpenRuns(const Ground& ground) {
-  const auto made = ReachCluster(ground);
+int ListOpenRuns(const chaos::Ground& ground) {
+  const auto made = chaos::ReachCluster(ground);
   const auto runs = made.ok() ? chaos::FindOpenRuns(*made->cluster, ground) : made.status();
   if (!runs.ok()) return NoCluster(runs.status());
   for (const chaos::OpenRun& run : *runs) PrintRun(run, ground, "");
   return kPass;
 }
 
-int CleanOpenRuns(const Ground& ground, chaos::CleanupOptions options) {
-  const auto made = ReachCluster(ground);
+int CleanOpenRuns(const chaos::Ground& ground, chaos::CleanupOptions options) {
+  const auto made = chaos::ReachCluster(ground);
   if (!made.ok()) return NoCluster(made.status());
   int code = kPass;
   options.on_run = [&](const chaos::OpenRun& run, const Result<chaos::RunCleanup>& cleanup) {
@@ -61,9 +61,9 @@ int CleanOpenRuns(const Ground& ground, chaos::CleanupOptions options) {
   return read.ok() ? code : NoCluster(read);
 }
 
-int StopRuns(const Ground& ground, const std::vector<std::string>& names) {
+int StopRuns(const chaos::Ground& ground, const std::vector<std::string>& names) {
   if (!ground.foreign()) return StopOnMachine(names);
-  const auto made = ReachCluster(ground);
+  const auto made = chaos::ReachCluster(ground);
   if (!made.ok()) return NoCluster(made.status());
   const auto runs = chaos::FindOpenRuns(*made->cluster, ground);
   if (!runs.ok()) return NoCluster(runs.status());
@@ -84,10 +84,10 @@ int StopRuns(const Ground& ground, const std::vector<std::string>& names) {
   return stopped > 0 ? kPass : Complain("chaos", "no such experiment is running on this cluster", kFailures);
 }
 
-int ShowHistory(const Ground& ground) {
-  const auto made = ReachCluster(ground);
+int ShowHistory(const chaos::Ground& ground) {
+  const auto made = chaos::ReachCluster(ground);
   if (!made.ok()) return NoCluster(made.status());
-  const std::string ns = NamespaceOf(ground);
+  const std::string ns = chaos::NamespaceOf(ground);
   const auto own = chaos::ReadHistory(*made->cluster, ns);
   const auto shared = ns == "default" ? own : chaos::ReadHistory(*made->cluster, "default");
   if (!own.ok() && !shared.ok()) return NoCluster(own.status());

@@ -10,11 +10,11 @@
 namespace kp::cli {
 
 // Those that have not ended there, perhaps because their process is gone.
-int ListOpenRuns(const Ground& ground);
+int ListOpenRuns(const chaos::Ground& ground);
 // Undoes the runs whose Leases expire, and one without a Lease if `options.run_id` names it.
-int CleanOpenRuns(const Ground& ground, chaos::CleanupOptions options);
+int CleanOpenRuns(const chaos::Ground& ground, chaos::CleanupOptions options);
 // Those of these names, or all; without a cluster, those on this machine.
-int StopRuns(const Ground& ground, const std::vector<std::string>& names);
-int ShowHistory(const Ground& ground);
+int StopRuns(const chaos::Ground& ground, const std::vector<std::string>& names);
+int ShowHistory(const chaos::Ground& ground);
 
 }  // namespace kp::cli

@@ -20,7 +20,7 @@ Status CompleteSettings(const std::string& path, const std::string& timeout, cha
   if (!time.ok() || *time <= 0s) return {Code::kInvalidArgument, "--request-timeout: expected a duration such as 3s"};
   settings.timeout = *time;
   if (settings.rate < 1 || settings.rate > kHighestRate) return {Code::kInvalidArgument, "--rate: out of range"};
-  if (const std::string text = Variable(chaos::kTrafficVariable); !text.empty()) {
+  if (const std::string text = fixtures::Variable(chaos::kTrafficVariable); !text.empty()) {
     const auto extras = api::ParseJson(text);
     if (!extras.ok()) return {Code::kInvalidArgument, chaos::kTrafficVariable + (": " + extras.status().message())};
     settings.SetExtras(*extras);
@@ -39,7 +39,7 @@ int SendTraffic(int argc, char** argv) {
   std::string timeout = "3s";
   std::string directory;
   std::string experiment;
-  Ground ground;
+  chaos::Ground ground;
   Flags parser;
   parser.Text("address", &settings.address);
   parser.Text("host", &settings.host);

@@ -36,14 +36,14 @@ int Refuse(const Status& status) {
   return Complain("chaos", status.message(), is_environment ? kEnvironment : kUsage);
 }
 
-Result<audit::Target> ReadTarget(const Result<audit::Target>& named, const Ground& ground) {
+Result<audit::Target> ReadTarget(const Result<audit::Target>& named, const chaos::Ground& ground) {
   if (!named.ok()) return named;
-  const auto reached = ReachCluster(ground);
+  const auto reached = chaos::ReachCluster(ground);
   return reached.ok() ? audit::FetchTarget(*reached->cluster, *named)
                       : Status(Code::kUnavailable, reached.status().message());
 }
 
-std::string ReadUserVariable(const std::string& name) { return Variable(name.c_str()); }
+std::string ReadUserVariable(const std::string& name) { return fixtures::Variable(name.c_str()); }
 
 int RunPlannedAudit(fixtures::Cluster& cluster, const AuditCommand& flags, audit::AuditPlan plan,
                     const std::vector<std::string>& arguments) {
@@ -51,7 +51,7 @@ int RunPlannedAudit(fixtures::Cluster& cluster, const AuditCommand& flags, audit
   record.backends = {"remote"};
   record.seed = 1;
   record.server = cluster.ServerIdentity();
-  const auto directory = MakeRunFolder(flags.output, record.started);
+  const auto directory = reports::MakeRunFolder(flags.output, record.started);
   if (!directory.ok()) return Complain("chaos", directory.status().message(), kEnvironment);
   std::FILE* text = flags.format == "json" ? stderr : stdout;
   const auto print = [text](const std::string& lines) {
@@ -81,8 +81,8 @@ int RunPlannedAudit(fixtures::Cluster& cluster, const AuditCommand& flags, audit
   const api::Value result = audit::ResultValue(plan, results, record);
   const std::string json = api::ToPrettyJson(result);
   if (flags.format == "json") std::puts(json.c_str());
-  Status written = WriteReportFile(*directory + "/audit.json", json + "\n");
-  if (written.ok()) written = WriteReportFile(*directory + "/report.html", audit::ResultPage(result, record));
+  Status written = reports::WriteReportFile(*directory + "/audit.json", json + "\n");
+  if (written.ok()) written = reports::WriteReportFile(*directory + "/report.html", audit::ResultPage(result, record));
   const int problem = written.ok() ? kNothingToJudge : Complain("chaos", written.message(), kEnvironment);
   const int code = Conclude("chaos", record,
                             {.directory = *directory, .own = {.has_page = true}, .on_stderr = flags.format == "json"});
@@ -90,7 +90,7 @@ int RunPlannedAudit(fixtures::Cluster& cluster, const AuditCommand& flags, audit
 }
 
 int ShowRisks(fixtures::Cluster& cluster, const AuditCommand& flags) {
-  const std::string ns = NamespaceOf(flags.ground);
+  const std::string ns = chaos::NamespaceOf(flags.ground);
   if (flags.plan) return PrintDryRun("read the workloads of the namespace " + ns + ", and list their risks");
   const auto subjects = audit::FetchSubjects(cluster, ns);
   if (!subjects.ok()) return Refuse(subjects.status());
@@ -102,9 +102,9 @@ int ShowRisks(fixtures::Cluster& cluster, const AuditCommand& flags) {
   const std::string json = api::ToPrettyJson(overview) + "\n";
   std::fputs((flags.format == "json" ? json : audit::OverviewText(overview)).c_str(), stdout);
   std::fflush(stdout);
-  const auto directory = MakeRunFolder(flags.output, cluster.env().Wall(), "");
-  Status written = directory.ok() ? WriteReportFile(*directory + "/audit.json", json) : directory.status();
-  if (written.ok()) written = WriteReportFile(*directory + "/report.html", audit::OverviewPage(overview));
+  const auto directory = reports::MakeRunFolder(flags.output, cluster.env().Wall(), "");
+  Status written = directory.ok() ? reports::WriteReportFile(*directory + "/audit.json", json) : directory.status();
+  if (written.ok()) written = reports::WriteReportFile(*directory + "/report.html", audit::OverviewPage(overview));
   if (!written.ok()) return Complain("chaos", written.message(), kEnvironment);
   std::fprintf(flags.format == "json" ? stderr : stdout, "report, with the fixes: %s/report.html\n",
                directory->c_str());
@@ -139,8 +139,9 @@ int InitExperiment(int argc, char** argv) {
   if (std::error_code error; std::filesystem::exists(file, error)) {
     return Complain("chaos", file + " already exists; name another file with --out", kUsage);
   }
-  if (Status written = WriteFile(file, text); !written.ok()) return Complain("chaos", written.message(), kEnvironment);
-  if (const auto context = ContextOf(ground); context.ok() && !ground.foreign()) ground.context = *context;
+  if (Status written = fixtures::WriteFile(file, text); !written.ok())
+    return Complain("chaos", written.message(), kEnvironment);
+  if (const auto context = chaos::ContextOf(ground); context.ok() && !ground.foreign()) ground.context = *context;
   const std::string words = reports::ShellWord(file) + " " + reports::ShellLine(ground.Words());
   std::printf("wrote %s; next:\n  kubeproof chaos plan %s\n  kubeproof chaos run %s --allow-disruptive\n", file.c_str(),
               words.c_str(), words.c_str());
@@ -152,7 +153,7 @@ int AuditWorkload(int argc, char** argv) {
   if (!flags.ok()) return Refuse(flags.status());
   if (const Status read = flags->accepted.empty() ? Status::Ok() : LoadAcceptedFindings(flags->accepted); !read.ok())
     return Refuse(read);
-  const auto reached = ReachCluster(flags->ground);
+  const auto reached = chaos::ReachCluster(flags->ground);
   if (!reached.ok()) return Complain("chaos", reached.status().message(), kEnvironment);
   fixtures::Cluster& cluster = *reached->cluster;
   if (!flags->target) return ShowRisks(cluster, *flags);
@@ -179,13 +180,13 @@ int RunAudit(int argc, char** argv) {
   return read.ok() ? AuditFiles(*flags, {argv, argv + argc}) : Complain("audit", read.message(), kUsage);
 }
 
-Result<chaos::Experiment> PointedAt(const std::string& target, const Ground& ground,
+Result<chaos::Experiment> PointedAt(const std::string& target, const chaos::Ground& ground,
                                     const chaos::Experiment& experiment) {
   if (!ground.foreign())
     return Status(Code::kInvalidArgument, "--target needs the cluster: add --kubeconfig or --context");
   const bool file_decides = ground.ns.empty() && !experiment.ns.empty() && experiment.ns != chaos::kNamespaceOfContext;
   const auto found =
-      ReadTarget(audit::Target::Parse(target, file_decides ? experiment.ns : NamespaceOf(ground)), ground);
+      ReadTarget(audit::Target::Parse(target, file_decides ? experiment.ns : chaos::NamespaceOf(ground)), ground);
   const auto pointed = found.ok() ? audit::Retarget(experiment.written, *found) : found.status();
   return pointed.ok() ? chaos::Experiment::FromValue(*pointed) : pointed.status();
 }

@@ -13,7 +13,7 @@ int AuditWorkload(int argc, char** argv);
 int SendTraffic(int argc, char** argv);
 
 // Applies --target.
-Result<chaos::Experiment> PointedAt(const std::string& target, const Ground& ground,
+Result<chaos::Experiment> PointedAt(const std::string& target, const chaos::Ground& ground,
                                     const chaos::Experiment& experiment);
 
 }  // namespace kp::cli

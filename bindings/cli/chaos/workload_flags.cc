@@ -15,7 +15,7 @@ namespace {
 
 Status BadFlag(const std::string& why) { return {Code::kInvalidArgument, why}; }
 
-void AddClusterFlags(Flags& parser, Ground& ground) {
+void AddClusterFlags(Flags& parser, chaos::Ground& ground) {
   parser.Text("kubeconfig", &ground.kubeconfig);
   parser.Text("context", &ground.context);
   parser.Text("namespace", &ground.ns);
@@ -40,11 +40,11 @@ Result<std::vector<std::string>> ParseAroundOperands(int argc, char** argv, Flag
   return operands;
 }
 
-Result<audit::Target> OnlyWorkload(const Result<std::vector<std::string>>& words, const Ground& ground,
+Result<audit::Target> OnlyWorkload(const Result<std::vector<std::string>>& words, const chaos::Ground& ground,
                                    decltype(&audit::Target::Parse) parse) {
   if (!words.ok()) return words.status();
   if (words->size() != 1) return BadFlag("expected one workload, such as deployment/web");
-  return parse(words->front(), NamespaceOf(ground));
+  return parse(words->front(), chaos::NamespaceOf(ground));
 }
 
 struct TimeFlag {
@@ -102,7 +102,7 @@ class TrafficFlags {
       spec_.labels[label.substr(0, equals)] = label.substr(equals + 1);
     }
     if (!body_file_.empty()) {
-      const auto body = ReadFile(body_file_);
+      const auto body = fixtures::ReadFile(body_file_);
       if (!body.ok()) return BadFlag("--body-file: " + body.status().message());
       spec_.body = *body;
     }
@@ -304,7 +304,7 @@ void AddAuditFlags(Flags& parser, AuditCommand& command) {
 
 }  // namespace
 
-Result<audit::Target> ParseWorkloadCommand(int argc, char** argv, Flags& parser, Ground& ground) {
+Result<audit::Target> ParseWorkloadCommand(int argc, char** argv, Flags& parser, chaos::Ground& ground) {
   AddClusterFlags(parser, ground);
   return OnlyWorkload(ParseAroundOperands(argc, argv, parser), ground, audit::Target::Parse);
 }

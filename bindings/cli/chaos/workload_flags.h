@@ -12,7 +12,7 @@
 namespace kp::cli {
 
 struct AuditCommand {
-  Ground ground;
+  chaos::Ground ground;
   std::optional<chaos::audit::Target> target;  // without one, the risks of the namespace are listed
   std::optional<FileAudit> files;              // in place of a cluster and a target
   chaos::audit::AuditOptions options;
@@ -28,6 +28,6 @@ Result<AuditCommand> ParseAuditCommand(int argc, char** argv);
 Result<AuditCommand> ParseFileAuditCommand(int argc, char** argv);
 
 // Parses the flags, and the one workload that may stand anywhere among them.
-Result<chaos::audit::Target> ParseWorkloadCommand(int argc, char** argv, Flags& parser, Ground& ground);
+Result<chaos::audit::Target> ParseWorkloadCommand(int argc, char** argv, Flags& parser, chaos::Ground& ground);
 
 }  // namespace kp::cli

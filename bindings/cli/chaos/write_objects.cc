@@ -17,12 +17,12 @@ void PrintComment(const std::string& text) {
   for (const std::string_view line : Split(text, '\n')) std::printf("# %s\n", std::string(line).c_str());
 }
 
-Result<client::Resource> AskForResource(const api::Value& object, const Ground& ground) {
+Result<client::Resource> AskForResource(const api::Value& object, const chaos::Ground& ground) {
   if (!ground.foreign()) {
     return Status(Code::kNotFound, "the kind " + object["kind"].str() + " of " + object["apiVersion"].str() +
                                        " is not known: add --kubeconfig with a cluster that has it");
   }
-  const Result<GroundCluster> reached = ReachCluster(ground);
+  const Result<chaos::GroundCluster> reached = chaos::ReachCluster(ground);
   if (!reached.ok()) return reached.status();
   const Result<client::ObjectRef> ref = fixtures::Applier(*reached->cluster).RefTo(object);
   return ref.ok() ? Result<client::Resource>(ref->resource) : ref.status();
@@ -31,7 +31,7 @@ Result<client::Resource> AskForResource(const api::Value& object, const Ground& 
 // What the manifest cannot provide.
 std::vector<std::string> NeedsOf(const chaos::Experiment& experiment, const chaos::CronJobOptions& options) {
   std::vector<std::string> needs;
-  if (HasCommands(experiment)) {
+  if (chaos::HasCommands(experiment)) {
     needs.emplace_back(
         "The image must contain the programs and commands, and you must grant the permissions that they need.");
   }
@@ -46,7 +46,7 @@ std::vector<std::string> NeedsOf(const chaos::Experiment& experiment, const chao
 }  // namespace
 
 int PrintConverted(const std::string& name, const chaos::interop::GivenTargets& given) {
-  const Result<ExperimentFile> file = ReadExperimentFile(name, given);
+  const Result<chaos::ExperimentFile> file = chaos::ReadExperimentFile(name, given);
   if (!file.ok()) return Complain("chaos", file.status().message(), kUsage);
   if (!file->translation) return Complain("chaos", name + " contains no Chaos Mesh or Litmus object", kUsage);
   for (const std::string& difference : file->translation->differences) PrintComment(difference);
@@ -55,15 +55,15 @@ int PrintConverted(const std::string& name, const chaos::interop::GivenTargets& 
 }
 
 int PrintSchedule(const std::string& name, const chaos::interop::GivenTargets& given, chaos::CronJobOptions options,
-                  const Ground& ground) {
-  Result<ExperimentFile> file = ReadExperimentFile(name, given);
+                  const chaos::Ground& ground) {
+  Result<chaos::ExperimentFile> file = chaos::ReadExperimentFile(name, given);
   if (!file.ok()) return Complain("chaos", file.status().message(), kUsage);
   chaos::Experiment& experiment = file->experiment;
   if (experiment.faults.empty()) return Complain("chaos", name + ": spec.faults: Required value", kUsage);
   const Status exact = chaos::CheckIdleFields(experiment.idle_fields, fixtures::Backend::kRemote);
   if (!exact.ok()) return Complain("chaos", exact.message(), kUsage);
   if (experiment.ns == chaos::kNamespaceOfContext) {
-    const auto placed = experiment.InNamespace(NamespaceOf(ground));
+    const auto placed = experiment.InNamespace(chaos::NamespaceOf(ground));
     if (!placed.ok()) return Complain("chaos", placed.status().message(), kUsage);
     experiment = *placed;
   }

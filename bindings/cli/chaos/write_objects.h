@@ -14,6 +14,6 @@ int PrintConverted(const std::string& name, const chaos::interop::GivenTargets& 
 
 // The cluster is asked only about kinds that nobody else knows.
 int PrintSchedule(const std::string& name, const chaos::interop::GivenTargets& given, chaos::CronJobOptions options,
-                  const Ground& ground);
+                  const chaos::Ground& ground);
 
 }  // namespace kp::cli

@@ -79,9 +79,10 @@ void AddPython(const reports::RunRecord& python, Catalogue& catalogue, Tests& te
 }
 
 std::vector<Row> MakeRows(const std::vector<const Entry*>& entries, const Tests& tests,
-                          const std::optional<reports::RunRecord>& run, const std::optional<KillMatrix>& matrix) {
+                          const std::optional<reports::RunRecord>& run,
+                          const std::optional<conformance::KillMatrix>& matrix) {
   const auto results = run ? LastResults(*run) : std::map<std::string, std::map<std::string, std::string>>();
-  const std::set<std::string> proven = matrix ? Killers(*matrix) : std::set<std::string>();
+  const std::set<std::string> proven = matrix ? conformance::Killers(*matrix) : std::set<std::string>();
   std::vector<Row> rows;
   for (const Entry* entry : entries) {
     const std::string& id = entry->id;
@@ -120,8 +121,8 @@ void PrintJson(const std::vector<Row>& rows, bool with_matrix) {
     nlohmann::ordered_json item = {{"id", row.entry->id},          {"level", conformance::LevelName(row.entry->level)},
                                    {"source", row.entry->sources}, {"basis", BasisOf(row)},
                                    {"tests", row.tests},           {"results", results}};
-    const Confirmation confirmation = Confirmations::Builtin().Of(*row.entry);
-    item["confirmation"] = NameOf(confirmation.state);
+    const conformance::Confirmation confirmation = conformance::Confirmations::Builtin().Of(*row.entry);
+    item["confirmation"] = conformance::NameOf(confirmation.state);
     item["confirmed_by"] = confirmation.releases;
     if (!confirmation.reason.empty()) item["not_confirmed"] = confirmation.reason;
     if (!row.entry->untested.empty()) item["untested"] = row.entry->untested;
@@ -135,7 +136,7 @@ void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
   std::printf("%-6s %-14s %-14s %-14s %-14s %s\n", "LEVEL", "BASIS", "SIM", "PROCESS", "REMOTE",
               "BEHAVIOUR  [CONFIRMED BY]");
   std::map<Level, std::pair<int, int>> coverage;  // tested, all
-  std::map<Confirmation::State, int> confirmations;
+  std::map<conformance::Confirmation::State, int> confirmations;
   int unproven = 0;
   for (const Row& row : rows) {
     const auto result = [&](const char* backend) {
@@ -145,7 +146,7 @@ void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
     std::string note;
     if (!row.entry->untested.empty()) note = "  (untested: " + row.entry->untested + ")";
     if (with_matrix && IsUnproven(row)) note = "  (unproven)";
-    const Confirmation confirmation = Confirmations::Builtin().Of(*row.entry);
+    const conformance::Confirmation confirmation = conformance::Confirmations::Builtin().Of(*row.entry);
     ++confirmations[confirmation.state];
     note += "  [" + (confirmation.releases.empty() ? confirmation.reason : Join(confirmation.releases, " ")) + "]";
     unproven += with_matrix && IsUnproven(row) ? 1 : 0;
@@ -163,7 +164,7 @@ void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
   std::printf("by basis: %s\n", CountsByBasis(rows).c_str());
   std::vector<std::string> states;
   for (const auto& [state, count] : confirmations) {
-    states.push_back(std::to_string(count) + " " + std::string(NameOf(state)));
+    states.push_back(std::to_string(count) + " " + std::string(conformance::NameOf(state)));
   }
   std::printf("on real Kubernetes: %s\n", Join(states, ", ").c_str());
   if (with_matrix) {
@@ -177,7 +178,7 @@ int PrintRequests(const conformance::Selection& selection) {
   const Result<std::vector<const Entry*>> entries = conformance::Select(conformance::BuiltinCatalogue(), selection);
   if (!entries.ok()) return Complain("conform list", entries.error().message(), kUsage);
   for (const auto& [id, demands] :
-       Rehearse(*entries, {.slow = true, .disruptive = true, .limit = 1h, .keeps_writes = true}))
+       conformance::Rehearse(*entries, {.slow = true, .disruptive = true, .limit = 1h, .keeps_writes = true}))
     std::printf("{\"id\":\"%s\",\"requests\":[%s]}\n", id.c_str(), Join(demands.writes, ",").c_str());
   return kPass;
 }
@@ -214,25 +215,28 @@ int RunBehaviours(int argc, char** argv) {
     return alone.ok() ? PrintRequests(selection) : complain(kUsage, alone.message());
   }
   if (uncited) {
-    const std::vector<UncitedId> ids = UncitedIds(conformance::BuiltinCatalogue());
-    std::printf("%s", (output == "json" ? UncitedIdsAsJson(ids) : UncitedIdsAsText(ids)).c_str());
+    const std::vector<conformance::UncitedId> ids = conformance::UncitedIds(conformance::BuiltinCatalogue());
+    std::printf("%s",
+                (output == "json" ? conformance::UncitedIdsAsJson(ids) : conformance::UncitedIdsAsText(ids)).c_str());
     return kPass;
   }
   if (official) {
-    const std::vector<OfficialTest> tests = OfficialTests(conformance::BuiltinCatalogue());
-    std::printf("%s", (output == "json" ? OfficialTestsAsJson(tests) : OfficialTestsAsText(tests)).c_str());
+    const std::vector<conformance::OfficialTest> tests = conformance::OfficialTests(conformance::BuiltinCatalogue());
+    std::printf(
+        "%s",
+        (output == "json" ? conformance::OfficialTestsAsJson(tests) : conformance::OfficialTestsAsText(tests)).c_str());
     return kPass;
   }
-  std::optional<reports::RunRecord> run = ReadLatestRun();
+  std::optional<reports::RunRecord> run = reports::ReadLatestRun();
   if (!results.empty()) {
-    Result<reports::RunRecord> chosen = ReadRun(results);
+    Result<reports::RunRecord> chosen = reports::ReadRun(results);
     if (!chosen.ok()) return complain(kUsage, chosen.error().message());
     run = std::move(chosen).value();
   }
   Catalogue catalogue = conformance::BuiltinCatalogue();
   Tests tests = BuiltinTests();
-  if (const auto python = ReadLatestRun(kLatestOfPython)) AddPython(*python, catalogue, tests, run);
-  const std::optional<KillMatrix> matrix = ReadKillMatrix();
+  if (const auto python = reports::ReadLatestRun(reports::kLatestOfPython)) AddPython(*python, catalogue, tests, run);
+  const std::optional<conformance::KillMatrix> matrix = conformance::ReadKillMatrix();
   const Result<std::vector<const Entry*>> entries = conformance::Select(catalogue, selection);
   if (!entries.ok()) return complain(kUsage, entries.error().message());
   const std::vector<Row> rows = MakeRows(*entries, tests, run, matrix);

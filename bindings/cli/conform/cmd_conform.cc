@@ -37,7 +37,7 @@ int ReportError(const Status& error) {
 
 // Shows the progress of a run, and enforces --timeout. If the watchdog has to end the process, it prints the verdict
 // of the latest checkpoint.
-class ConformTerminal : public ConformObserver {
+class ConformTerminal : public conformance::ConformObserver {
  public:
   explicit ConformTerminal(Duration timeout) : watchdog_({timeout, kBeyondTimeout, {kEnvironment}}) {}
 
@@ -47,23 +47,23 @@ class ConformTerminal : public ConformObserver {
   void OnTestEnded(bool failed, Duration since_start) override { progress_.Ended(failed, Time(since_start)); }
   std::string ReasonToStop() override { return watchdog_.HasExpired() ? watchdog_.Reason() : ""; }
 
-  void OnCheckpoint(const ConformResult& so_far) override {
-    ConformResult cut_off = so_far;
-    if (cut_off.run.aborted == kStillRunning) cut_off.run.aborted = watchdog_.Reason();
+  void OnCheckpoint(const conformance::ConformResult& so_far) override {
+    conformance::ConformResult cut_off = so_far;
+    if (cut_off.run.aborted == reports::kStillRunning) cut_off.run.aborted = watchdog_.Reason();
     SetLastWords(cut_off);
   }
   void OnTestsEnded() override {
     progress_.Finish();
     pause_.emplace();
   }
-  void OnJudged(const ConformResult& result) override {
+  void OnJudged(const conformance::ConformResult& result) override {
     PrintSummary(result);
     SetLastWords(result);
     if (result.leaves_objects) pause_.reset();  // The clean-up may hang.
   }
 
   // Writes the final report, and returns the exit code.
-  int Finish(Result<ConformResult> result) {
+  int Finish(Result<conformance::ConformResult> result) {
     if (!pause_) pause_.emplace();
     const int code = result.ok() ? PrintVerdict(*std::move(result)) : ReportError(result.status());
     watchdog_.SetLastWords({.exit_code = code});
@@ -72,13 +72,13 @@ class ConformTerminal : public ConformObserver {
   }
 
  private:
-  static int PrintVerdict(ConformResult result) {
+  static int PrintVerdict(conformance::ConformResult result) {
     const auto duration = std::chrono::duration_cast<std::chrono::milliseconds>(result.run.duration);
     std::printf("the run took %s\n", FormatDuration(duration).c_str());
     return Conclude("conform", std::move(result.run), {.directory = result.directory, .own = result.own});
   }
 
-  void SetLastWords(const ConformResult& result) {
+  void SetLastWords(const conformance::ConformResult& result) {
     const reports::Verdict verdict = reports::VerdictOf(result.run);
     watchdog_.SetLastWords(
         {verdict.exit_code(),
@@ -86,15 +86,16 @@ class ConformTerminal : public ConformObserver {
          "report: " + reports::Printable(result.directory) + "/report.html\n" + reports::VerdictLine(verdict) + "\n"});
   }
 
-  Watchdog watchdog_;
-  std::optional<Watchdog::Pause> pause_;
-  Progress progress_{isatty(STDERR_FILENO) != 0, Time()};
+  conformance::Watchdog watchdog_;
+  std::optional<conformance::Watchdog::Pause> pause_;
+  conformance::Progress progress_{isatty(STDERR_FILENO) != 0, Time()};
 };
 
 int RemoveRuns(const ConformCommand& command) {
-  const Watchdog watchdog({command.timeout, {}, {kEnvironment, "objects of tests may be left\n"}});
+  const conformance::Watchdog watchdog({command.timeout, {}, {kEnvironment, "objects of tests may be left\n"}});
   const fixtures::Waiting waiting("the clean-up");
-  const auto removed = RemoveRun(command.shape, command.clean_up == kAllRuns ? "" : command.clean_up);
+  const auto removed =
+      conformance::RemoveRun(command.shape, command.clean_up == conformance::kAllRuns ? "" : command.clean_up);
   if (!removed.ok()) return Complain("conform", removed.status().message(), kEnvironment);
   std::puts(removed->c_str());
   return kNothingToJudge;
@@ -106,7 +107,7 @@ void PrintList(const std::vector<const Entry*>& entries) {
   }
 }
 
-api::Value PlanValue(const Plan& plan, const std::string& experiment) {
+api::Value PlanValue(const conformance::Plan& plan, const std::string& experiment) {
   std::vector<api::Value> items;
   std::vector<api::Value> tests;
   std::vector<api::Value> left_out;
@@ -130,9 +131,9 @@ api::Value PlanValue(const Plan& plan, const std::string& experiment) {
                    {"left_out", api::Value::Array(std::move(left_out))}});
 }
 
-void PrintDryRun(const Plan& plan) {
+void PrintDryRun(const conformance::Plan& plan) {
   for (size_t index = 0; index < plan.size(); ++index) {
-    const PlannedJob planned = plan.At(index);
+    const conformance::PlannedJob planned = plan.At(index);
     std::printf("would run       %-8s seed %-4llu %s\n", planned.job.backend.c_str(),
                 static_cast<unsigned long long>(planned.job.seed), planned.job.behaviour.name().c_str());
   }
@@ -145,15 +146,15 @@ void PrintDryRun(const Plan& plan) {
 
 int DescribeSelection(const ConformCommand& command) {
   ConformTerminal terminal({});
-  ConformOptions options = command;
+  conformance::ConformOptions options = command;
   if (command.print_rbac) options.tests.clear();
-  const Result<SelectedTests> tests = SelectTests(options, terminal);
+  const Result<conformance::SelectedTests> tests = conformance::SelectTests(options, terminal);
   if (!tests.ok()) return ReportError(tests.status());
   if (command.list) {
     PrintList(tests->entries);
     return kNothingToJudge;
   }
-  const Result<std::string> role = ClusterRoleFor(tests->entries, command.shape);
+  const Result<std::string> role = conformance::ClusterRoleFor(tests->entries, command.shape);
   if (!role.ok()) return Complain("conform", "--print-rbac: " + role.status().message(), kEnvironment);
   std::fputs(role->c_str(), stdout);
   return kNothingToJudge;
@@ -164,9 +165,9 @@ int RunEngine(const ConformCommand& command) {
   const bool compares_transcripts = !command.dry_run && (command.transcripts || command.check_determinism);
   // It outlives the run, because stopping the clusters also takes time.
   ConformTerminal terminal(compares_transcripts ? Duration(0) : command.timeout);
-  ConformRun run(command, AcceptedFindings(), terminal);
+  conformance::ConformRun run(command, AcceptedFindings(), terminal);
   if (!command.dry_run && !compares_transcripts) return terminal.Finish(run.Run());
-  const Result<Plan> plan = run.DryRun();
+  const Result<conformance::Plan> plan = run.DryRun();
   if (!plan.ok()) return ReportError(plan.status());
   if (compares_transcripts)
     return command.transcripts ? PrintTranscripts(*plan, command) : CheckDeterminism(*plan, command);

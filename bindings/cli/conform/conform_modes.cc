@@ -8,7 +8,7 @@ namespace {
 using fixtures::Backend;
 using Modes = std::vector<Flags::Exceptions>;
 
-void AddStoreModes(const ClusterShape& shape, Modes& modes) {
+void AddStoreModes(const conformance::ClusterShape& shape, Modes& modes) {
   const bool is_running = shape.etcd.has_value();
   modes.push_back({.name = is_running ? "with --etcd-endpoints" : "with --etcd",
                    .ignores = {"nodes", "log-level"},
@@ -19,7 +19,7 @@ void AddStoreModes(const ClusterShape& shape, Modes& modes) {
 }
 
 void AddBackendModes(const ConformCommand& options, Modes& modes) {
-  const ClusterShape& shape = options.shape;
+  const conformance::ClusterShape& shape = options.shape;
   if (options.backends == std::vector{Backend::kRemote}) {
     modes.push_back({.name = "on your own cluster",
                      .ignores = {"real-containers", "tls", "log-level"},

@@ -49,7 +49,7 @@ void Define(Flags& flags, ConformCommand& options, Texts& texts) {
   flags.Text("backend", &texts.backend);
   flags.Text("kubeconfig", &options.shape.kubeconfig);
   flags.Text("context", &options.shape.context);
-  flags.OptionalText("clean-up", std::string(kAllRuns), &texts.clean_up);
+  flags.OptionalText("clean-up", std::string(conformance::kAllRuns), &texts.clean_up);
   flags.Text("image", &options.image);
   flags.Text("docker-config", &options.docker_config);
   flags.List("namespace-labels", &texts.labels);
@@ -149,10 +149,11 @@ Status ParseLogLevel(const std::string& text, runtime::Severity& into) {
   return Invalid("--log-level: expected debug, info, warning or error, got " + Quote(text));
 }
 
-Status ParseTls(const std::string& text, TlsChoice& into) {
+Status ParseTls(const std::string& text, conformance::TlsChoice& into) {
   if (text.empty()) return Status::Ok();
-  for (auto [name, choice] :
-       {std::pair("drawn", TlsChoice::kDrawn), {"always", TlsChoice::kAlways}, {"never", TlsChoice::kNever}}) {
+  for (auto [name, choice] : {std::pair("drawn", conformance::TlsChoice::kDrawn),
+                              {"always", conformance::TlsChoice::kAlways},
+                              {"never", conformance::TlsChoice::kNever}}) {
     if (text != name) continue;
     into = choice;
     return Status::Ok();
@@ -163,7 +164,7 @@ Status ParseTls(const std::string& text, TlsChoice& into) {
 // One that is empty comes of a variable that is not set: it must neither start tests nor remove what others have made.
 Status ParseCleanUp(const std::string& text, std::string& into) {
   if (text == Texts().clean_up) return Status::Ok();
-  if (text != kAllRuns && (text.empty() || MarkIn(text + "-") != text)) {
+  if (text != conformance::kAllRuns && (text.empty() || conformance::MarkIn(text + "-") != text)) {
     return Invalid("--clean-up: expected the name of a run, such as kubeproof-7x2kfq, got " + Quote(text));
   }
   into = text;
@@ -185,7 +186,7 @@ Status ReadPodPatch(ConformCommand& options) {
   const std::string& file = options.pod_patch_file;
   if (file.empty()) return Status::Ok();
   if (options.backends[0] != Backend::kRemote) return Invalid("--pod-patch works only with --kubeconfig");
-  const Result<std::string> text = ReadText(file);
+  const Result<std::string> text = fixtures::ReadText(file);
   if (!text.ok()) return Invalid("--pod-patch: " + text.status().message());
   const Result<api::Value> patch = conformance::ParsePodPatch(*text);
   if (!patch.ok()) return Invalid("--pod-patch " + file + ": " + patch.status().message());
@@ -243,7 +244,7 @@ void SetDefaults(ConformCommand& options) {
   // A test includes its recoveries, each of which may take six minutes.
   if (is_remote && options.shape.faults) options.job_timeout = 30min;
   options.job_timeout = options.chosen_job_timeout.value_or(options.job_timeout);
-  if (options.shape.quick) options.selection.quick = QuickSelection(options.shape.required_add_ons);
+  if (options.shape.quick) options.selection.quick = conformance::QuickSelection(options.shape.required_add_ons);
   // What others have never promised is no fault of theirs. Whoever names a behaviour means it.
   const bool named = !options.selection.ids.empty() || !options.rerun_from.empty() || !options.worlds.empty();
   if (is_upstream && options.selection.profile.empty() && !named) options.selection.profile = "upstream";
@@ -255,7 +256,7 @@ Status ChooseImage(ConformCommand& options) {
   const auto image = containers::ParseImageReference(chosen.name);
   if (!image.ok()) return Invalid("--image " + Quote(options.image) + ": " + image.status().message());
   if (options.docker_config.empty()) return Status::Ok();
-  const auto login = PullSecretFor(*image, options.docker_config);
+  const auto login = fixtures::PullSecretFor(*image, options.docker_config);
   if (!login.ok()) return Invalid(login.status().message());
   chosen.login = *login;
   return login->empty() ? Invalid(options.docker_config + " has no credentials for " + image->host) : Status::Ok();
@@ -268,7 +269,7 @@ Status CheckForeignStore(const ConformCommand& options) {
   if (running && !options.shape.etcd_binary.empty())
     return Invalid("--etcd-endpoints and --etcd cannot be used together");
   const std::string flag = running ? "--etcd-endpoints" : "--etcd";
-  if (options.selection.areas != std::vector{std::string(kStoreArea)})
+  if (options.selection.areas != std::vector{std::string(conformance::kStoreArea)})
     return Invalid(flag + " works only with --area store");
   if (options.backends != std::vector{Backend::kProcess}) return Invalid(flag + " works only with --backend process");
   if (options.shape.faults) return Invalid("--faults cannot be used with an external store");
@@ -276,7 +277,7 @@ Status CheckForeignStore(const ConformCommand& options) {
 }
 
 Status CheckUpgrade(const ConformCommand& options) {
-  const ClusterShape& shape = options.shape;
+  const conformance::ClusterShape& shape = options.shape;
   if (shape.upgrade_to == 0) return Status::Ok();
   const bool has_other_store = options.etcd.given() || !shape.etcd_binary.empty() || !shape.etcd_servers.empty();
   if (has_other_store) return Invalid("--upgrade-to cannot be used with --etcd, --etcd-endpoints or --etcd-servers");
@@ -293,7 +294,7 @@ Status CheckUpgrade(const ConformCommand& options) {
 }
 
 Status CheckStock(const ConformCommand& options) {
-  const ClusterShape& shape = options.shape;
+  const conformance::ClusterShape& shape = options.shape;
   if (shape.apiservers < 1 || shape.apiservers > 5) return Invalid("--apiservers: expected 1 to 5");
   if (!options.stock.given() && shape.apiservers == 1) return Status::Ok();
   if (options.backends != std::vector{Backend::kProcess}) {
@@ -332,8 +333,8 @@ Status CheckTogether(const ConformCommand& options) {
   if (!remote && options.print_rbac) return Invalid("--print-rbac works only with --backend remote");
   if (options.duration > Duration(0) && options.backends.size() > 1) return Invalid("--for needs one --backend");
   if (options.seeds < 1) return Invalid("--seeds: expected at least 1");
-  if (options.retries < 0 || options.retries > kMostRetries)
-    return Invalid("--retries: expected 0 to " + std::to_string(kMostRetries));
+  if (options.retries < 0 || options.retries > conformance::kMostRetries)
+    return Invalid("--retries: expected 0 to " + std::to_string(conformance::kMostRetries));
   if (options.jobs < 0) return Invalid("--jobs: expected at least 1");
   if (options.shape.members < 1 || options.shape.members > 7) return Invalid("--members: expected 1 to 7");
   if (options.shape.nodes < 0 || options.shape.nodes > 100) return Invalid("--nodes: expected 0 to 100");
@@ -387,7 +388,7 @@ Result<ConformCommand> Finished(ConformCommand options, const std::vector<std::s
   if (Status status = ChooseImage(options); !status.ok()) return status;
   if (options.backends[0] == Backend::kRemote) options.shape.real_containers = false;
   options.tool = "kubeproof " + std::string(Version());
-  options.command = "kubeproof " + reports::ShellLine(PublicArguments(arguments));
+  options.command = "kubeproof " + reports::ShellLine(fixtures::PublicArguments(arguments));
   const auto given = std::make_shared<const ConformCommand>(options);
   options.shape.replay_command = [given](const conformance::Job& job) { return ConformReplayCommand(*given, job); };
   options.shape.clean_up_command = [given](const std::string& mark) {

@@ -10,7 +10,7 @@
 
 namespace kp::cli {
 
-struct ConformCommand : ConformOptions {
+struct ConformCommand : conformance::ConformOptions {
   // CompleteConformCommand turns these into fields of `shape`.
   StockFlags stock;
   EtcdAccess etcd;

@@ -34,7 +34,7 @@ Result<ConformCommand> Parse(std::vector<std::string> arguments) {
   return ParseConformCommand(static_cast<int>(argv.size()), argv.data());
 }
 
-TEST(ConformOptions, AreTheUsualRunByDefault) {
+TEST(conformance::ConformOptions, AreTheUsualRunByDefault) {
   const auto options = Parse({});
   ASSERT_TRUE(options.ok());
   EXPECT_THAT(options->backends, ElementsAre(Backend::kSim, Backend::kProcess));
@@ -42,31 +42,31 @@ TEST(ConformOptions, AreTheUsualRunByDefault) {
   EXPECT_EQ(options->shape.members, 1);
 }
 
-TEST(ConformOptions, FaultsNeedAMajorityToSpare) {
+TEST(conformance::ConformOptions, FaultsNeedAMajorityToSpare) {
   EXPECT_EQ(Parse({"--faults"})->shape.members, 3);
   EXPECT_EQ(Parse({"--faults", "--members", "5"})->shape.members, 5);
 }
 
-TEST(ConformOptions, OneWorldInTenHasTlsUnlessToldOtherwise) {
-  EXPECT_EQ(Parse({})->shape.tls, TlsChoice::kDrawn);
-  EXPECT_EQ(Parse({"--tls", "always"})->shape.tls, TlsChoice::kAlways);
-  ClusterShape shape;
+TEST(conformance::ConformOptions, OneWorldInTenHasTlsUnlessToldOtherwise) {
+  EXPECT_EQ(Parse({})->shape.tls, conformance::TlsChoice::kDrawn);
+  EXPECT_EQ(Parse({"--tls", "always"})->shape.tls, conformance::TlsChoice::kAlways);
+  conformance::ClusterShape shape;
   const Entry entry{.id = "a/b/c"};
   int worlds = 0;
   for (uint64_t seed = 0; seed < 1000; ++seed) {
-    worlds += SimOptions(shape, entry, {.behaviour = {.id = "a/b/c"}, .seed = seed}).tls;
+    worlds += conformance::SimOptions(shape, entry, {.behaviour = {.id = "a/b/c"}, .seed = seed}).tls;
   }
   EXPECT_NEAR(worlds, 100, 30);
-  shape.tls = TlsChoice::kNever;
-  EXPECT_FALSE(SimOptions(shape, entry, {.behaviour = {.id = "a/b/c"}}).tls);
+  shape.tls = conformance::TlsChoice::kNever;
+  EXPECT_FALSE(conformance::SimOptions(shape, entry, {.behaviour = {.id = "a/b/c"}}).tls);
 }
 
-TEST(ConformOptions, AKubeconfigMeansRemote) {
+TEST(conformance::ConformOptions, AKubeconfigMeansRemote) {
   EXPECT_THAT(Parse({"--kubeconfig", "f"})->backends, ElementsAre(Backend::kRemote));
   EXPECT_THAT(Parse({"--context", "c"})->backends, ElementsAre(Backend::kRemote));
 }
 
-TEST(ConformOptions, TestsMayTakeLongerElsewhere) {
+TEST(conformance::ConformOptions, TestsMayTakeLongerElsewhere) {
   EXPECT_EQ(Parse({})->job_timeout, 2min);
   EXPECT_EQ(Parse({"--kubeconfig", "f"})->job_timeout, 10min);
   EXPECT_EQ(Parse({"--slow"})->job_timeout, 15min);
@@ -74,7 +74,7 @@ TEST(ConformOptions, TestsMayTakeLongerElsewhere) {
   EXPECT_EQ(Parse({"--kubeconfig", "f", "--job-timeout", "3m"})->job_timeout, 3min);
 }
 
-TEST(ConformOptions, OthersAreHeldToWhatUpstreamPromises) {
+TEST(conformance::ConformOptions, OthersAreHeldToWhatUpstreamPromises) {
   const auto profile = [](const std::vector<std::string>& arguments) { return Parse(arguments)->selection.profile; };
   EXPECT_EQ(profile({"--kubeconfig", "f"}), "upstream");
   EXPECT_EQ(profile({"--kubeconfig", "f", "--profile", "roadmap"}), "roadmap");
@@ -82,16 +82,17 @@ TEST(ConformOptions, OthersAreHeldToWhatUpstreamPromises) {
   EXPECT_EQ(profile({}), "");
 }
 
-TEST(LeftOut, CountsBehavioursByReason) {
+TEST(conformance::LeftOut, CountsBehavioursByReason) {
   const auto without = [](const char* id, const reports::Lack& lack) {
     reports::TestResult result{.id = id};
     reports::LeaveOut(result, lack);
     return result;
   };
-  EXPECT_EQ(LeftOut({}), "left out: nothing");
-  EXPECT_EQ(LeftOut({without("a/b/c", {reports::Reason::kCapability, "", "fast-time"}),
-                     without("a/b/d", "came with Kubernetes 1.34"), without("a/b/d", "came with Kubernetes 1.34"),
-                     without("a/b/e", "came with Kubernetes 1.34")}),
+  EXPECT_EQ(conformance::LeftOut({}), "left out: nothing");
+  EXPECT_EQ(conformance::LeftOut({without("a/b/c", {reports::Reason::kCapability, "", "fast-time"}),
+                                  without("a/b/d", "came with Kubernetes 1.34"),
+                                  without("a/b/d", "came with Kubernetes 1.34"),
+                                  without("a/b/e", "came with Kubernetes 1.34")}),
             "left out: 3 behaviours\n"
             "     2  came with Kubernetes 1.34\n"
             "     1  take a long time: add --slow");
@@ -99,11 +100,11 @@ TEST(LeftOut, CountsBehavioursByReason) {
 
 TEST(CleanUp, KnowsRunsByTheirMark) {
   Random random(1);
-  const std::string mark = DrawMark(random);
-  EXPECT_EQ(MarkIn(mark + "-kp-5h2k9sbd"), mark);
+  const std::string mark = conformance::DrawMark(random);
+  EXPECT_EQ(conformance::MarkIn(mark + "-kp-5h2k9sbd"), mark);
   for (const char* name : {"kubeproof", "kubeproof-system-a", "kubeproof-7x2kfq", "my-kubeproof-7x2kfq-a", "default",
                            "kubeproof-245678-build", "kubeproof-prdcts-a"}) {
-    EXPECT_EQ(MarkIn(name), "") << name;
+    EXPECT_EQ(conformance::MarkIn(name), "") << name;
   }
 }
 
@@ -124,7 +125,7 @@ TEST(CleanUp, SparesAClusterThatIsCalledLikeARun) {
   const api::Value label = api::Obj({{conformance::kRunLabel, "kubeproof-x7k2qd"}});
   t.MustCreate(client::kNamespaces, api::Obj({{"metadata", api::Obj({{"name", "renamed"}, {"labels", label}})}}));
   for (const char* mark : {"kubeproof-x7k2qd", "kubeproof-b4n5lt"}) {
-    const auto end = RemoveEndedRuns(cluster, mark, kTimeToGo, [] { return false; });
+    const auto end = conformance::RemoveEndedRuns(cluster, mark, conformance::kTimeToGo, [] { return false; });
     EXPECT_TRUE(end.ok() && end->left.empty()) << end.status().ToString();
   }
   EXPECT_TRUE(t.Get(client::kNodes, "kubeproof-x7k2qd-worker").ok());
@@ -133,13 +134,13 @@ TEST(CleanUp, SparesAClusterThatIsCalledLikeARun) {
   EXPECT_FALSE(t.Get(client::kNamespaces, "renamed").ok()) << "it has the label of a run";
 }
 
-TEST(ConformOptions, RerunFailedTakesAFolderOrTheLatest) {
+TEST(conformance::ConformOptions, RerunFailedTakesAFolderOrTheLatest) {
   EXPECT_EQ(Parse({"--rerun-failed"})->rerun_from, "runs/latest");
   EXPECT_EQ(Parse({"--rerun-failed=x"})->rerun_from, "x");
   EXPECT_EQ(Parse({})->rerun_from, "");
 }
 
-TEST(ConformOptions, SayInOneLineWhatIsWrong) {
+TEST(conformance::ConformOptions, SayInOneLineWhatIsWrong) {
   struct {
     std::vector<std::string> arguments;
     std::string error;
@@ -184,9 +185,9 @@ TEST(ConformOptions, SayInOneLineWhatIsWrong) {
   for (const auto& c : cases) EXPECT_EQ(Parse(c.arguments).status().message(), c.error);
 }
 
-class FakeHost : public BackendHost {
+class FakeHost : public conformance::BackendHost {
  public:
-  FakeHost() : BackendHost(Backend::kSim, Parse({})->shape) {}
+  FakeHost() : conformance::BackendHost(Backend::kSim, Parse({})->shape) {}
   conformance::Capabilities Offers(const Entry&) const override { return {{"nodes", 3}}; }
   conformance::JobReport Run(const conformance::Job& job, const Entry&) override {
     conformance::JobReport report = conformance::ResultOf(job);
@@ -198,18 +199,20 @@ class FakeHost : public BackendHost {
   }
 };
 
-Plan PlanOf(const Entry& entry, const std::vector<Behaviour>& behaviours, SeedRange seeds = {}) {
-  static Hosts hosts;
+conformance::Plan PlanOf(const Entry& entry, const std::vector<Behaviour>& behaviours,
+                         conformance::SeedRange seeds = {}) {
+  static conformance::Hosts hosts;
   if (hosts.empty()) hosts.push_back(std::make_unique<FakeHost>());
-  return MakePlan({&entry}, behaviours, hosts, seeds);
+  return conformance::MakePlan({&entry}, behaviours, hosts, seeds);
 }
 
 TEST(ConformPlan, IsEveryTestWithEverySeed) {
   const Entry entry{.id = "a/b/c", .runs_on = {"sim"}};
-  const Plan plan = PlanOf(entry, {{.id = "a/b/c"}, {.id = "a/b/c", .variant = "again"}, {.id = "a/b/d"}}, {5, 2});
+  const conformance::Plan plan =
+      PlanOf(entry, {{.id = "a/b/c"}, {.id = "a/b/c", .variant = "again"}, {.id = "a/b/d"}}, {5, 2});
   std::vector<std::string> jobs;
   for (size_t index = 0; index < plan.size(); ++index) {
-    const PlannedJob planned = plan.At(index);
+    const conformance::PlannedJob planned = plan.At(index);
     jobs.push_back(planned.job.behaviour.name() + " " + std::to_string(planned.job.seed));
   }
   EXPECT_THAT(jobs, ElementsAre("a/b/c 5", "a/b/c#again 5", "a/b/c 6", "a/b/c#again 6"));
@@ -226,22 +229,23 @@ TEST(ConformPlan, SettlesWhatNeedsNoRun) {
 }
 
 TEST(KeptWorlds, AreReadLineByLine) {
-  const auto worlds = ParseWorlds("# why\na/b/c 21  # lost a pod\n\na/b/d 7\n");
+  const auto worlds = conformance::ParseWorlds("# why\na/b/c 21  # lost a pod\n\na/b/d 7\n");
   ASSERT_TRUE(worlds.ok()) << worlds.status().ToString();
   ASSERT_EQ(worlds->size(), 2u);
-  EXPECT_FALSE(ParseWorlds("# none\n").ok()) << "it would be all of them";
+  EXPECT_FALSE(conformance::ParseWorlds("# none\n").ok()) << "it would be all of them";
   EXPECT_EQ((*worlds)[0].id + " " + std::to_string((*worlds)[0].seed), "a/b/c 21");
   for (const char* bad : {"a/b/c", "a/b/c x", "a/b/c -1"}) {
-    EXPECT_EQ(ParseWorlds(std::string("\n") + bad).status().message(),
+    EXPECT_EQ(conformance::ParseWorlds(std::string("\n") + bad).status().message(),
               "line 2: expected ID SEED, got \"" + std::string(bad) + "\"");
   }
 }
 
 TEST(KeptWorlds, RunWithTheirOwnSeedsAlone) {
-  static Hosts hosts;
+  static conformance::Hosts hosts;
   if (hosts.empty()) hosts.push_back(std::make_unique<FakeHost>());
   const Entry entry{.id = "a/b/c", .runs_on = {"sim"}};
-  const Plan plan = PlanWorlds({{"a/b/c", 21}, {"a/b/c", 23}, {"a/b/d", 1}}, {&entry}, {{.id = "a/b/c"}}, hosts);
+  const conformance::Plan plan =
+      conformance::PlanWorlds({{"a/b/c", 21}, {"a/b/c", 23}, {"a/b/d", 1}}, {&entry}, {{.id = "a/b/c"}}, hosts);
   ASSERT_EQ(plan.jobs.size(), 2u);
   EXPECT_EQ(plan.jobs[0].job.seed, 21u);
   EXPECT_EQ(plan.jobs[1].job.seed, 23u);
@@ -253,7 +257,9 @@ TEST(JobResults, AResultCrossesThePipe) {
   FakeHost host;
   const Entry entry;
   const conformance::JobReport ended =
-      ReportOfEnd(kJob, {.kind = JobEnd::Kind::kDone, .output = RunAndPrint({kJob, &entry, &host}), .duration = 3ms});
+      conformance::ReportOfEnd(kJob, {.kind = fixtures::JobEnd::Kind::kDone,
+                                      .output = conformance::RunAndPrint({kJob, &entry, &host}),
+                                      .duration = 3ms});
   EXPECT_EQ(ended.spare_namespace, "spare");
   EXPECT_THAT(ended.disturbances, ElementsAre(std::pair(Time(1s), Time(2s))));
   EXPECT_EQ(ended.lost_recovery, "etcd\nis down");
@@ -264,31 +270,32 @@ TEST(JobResults, AResultCrossesThePipe) {
 }
 
 TEST(JobResults, AJobWithoutResultFailedWithItsLastWords) {
-  const conformance::JobReport ended =
-      ReportOfEnd(kJob, {.kind = JobEnd::Kind::kCrashed, .reason = "SIGSEGV", .stderr_tail = "ouch"});
+  const conformance::JobReport ended = conformance::ReportOfEnd(
+      kJob, {.kind = fixtures::JobEnd::Kind::kCrashed, .reason = "SIGSEGV", .stderr_tail = "ouch"});
   EXPECT_TRUE(ended.crashed);
   EXPECT_EQ(ended.result.outcome, Outcome::kFail);
   EXPECT_EQ(ended.result.message, "crashed: SIGSEGV\nouch");
   EXPECT_EQ(ended.result.seed, 4u);
-  EXPECT_THAT(ReportOfEnd(kJob, {.kind = JobEnd::Kind::kDone, .output = "{"}).result.message, HasSubstr("truncated"));
+  EXPECT_THAT(conformance::ReportOfEnd(kJob, {.kind = fixtures::JobEnd::Kind::kDone, .output = "{"}).result.message,
+              HasSubstr("truncated"));
 }
 
-TEST(Progress, CountsJobsAndFailures) {
+TEST(conformance::Progress, CountsJobsAndFailures) {
   const Time start{};
-  Progress progress(false, start);
+  conformance::Progress progress(false, start);
   progress.Expect(6);
   progress.Ended(false, start + 1s);
   progress.Ended(true, start + 2s);
   EXPECT_EQ(progress.Line(start + 2s), "[2/6] 1 failed, 2s");
 }
 
-TEST(FaultTally, CountsTestsThatAFaultBit) {
-  FaultTally tally;
+TEST(conformance::FaultTally, CountsTestsThatAFaultBit) {
+  conformance::FaultTally tally;
   EXPECT_EQ(tally.Table(), "");
   reports::TestResult result;
-  result.timeline = {{{}, std::string(kFaultsInjected), "kill", "2"},
-                     {{}, std::string(kFaultEffects), "crashes", "1"},
-                     {{}, std::string(kFaultsBit), "kill", "1"}};
+  result.timeline = {{{}, std::string(conformance::kFaultsInjected), "kill", "2"},
+                     {{}, std::string(conformance::kFaultEffects), "crashes", "1"},
+                     {{}, std::string(conformance::kFaultsBit), "kill", "1"}};
   tally.Count(result);
   result.timeline.pop_back();
   tally.Count(result);
@@ -309,43 +316,43 @@ TEST(Mutants, NameTestsThatExist) {
   }
 }
 
-TEST(KillMatrix, SurvivesItsFile) {
-  KillMatrix matrix;
+TEST(conformance::KillMatrix, SurvivesItsFile) {
+  conformance::KillMatrix matrix;
   matrix.rows.push_back({"m", "raft", "breaks it", true, true, {"a/b/c"}, {"d/e/f"}, {"g/h/i"}, {"j/k/l"}, 7});
-  const auto read = ParseKillMatrix(PrintKillMatrixJson(matrix));
+  const auto read = conformance::ParseKillMatrix(conformance::PrintKillMatrixJson(matrix));
   ASSERT_TRUE(read.ok());
-  EXPECT_EQ(PrintKillMatrixJson(*read), PrintKillMatrixJson(matrix));
-  EXPECT_THAT(Killers(*read), ElementsAre("a/b/c"));
-  EXPECT_FALSE(ParseKillMatrix("[]").ok());
+  EXPECT_EQ(conformance::PrintKillMatrixJson(*read), conformance::PrintKillMatrixJson(matrix));
+  EXPECT_THAT(conformance::Killers(*read), ElementsAre("a/b/c"));
+  EXPECT_FALSE(conformance::ParseKillMatrix("[]").ok());
 }
 
-TEST(KillMatrix, NamesWhatNoMutantFails) {
-  KillMatrix matrix;
-  const std::vector<std::string> all = Unproven(matrix);
+TEST(conformance::KillMatrix, NamesWhatNoMutantFails) {
+  conformance::KillMatrix matrix;
+  const std::vector<std::string> all = conformance::Unproven(matrix);
   ASSERT_FALSE(all.empty());
   matrix.rows.push_back({.name = "m", .killed = true, .by = {all[0]}});
-  EXPECT_EQ(Unproven(matrix), std::vector<std::string>(all.begin() + 1, all.end()));
+  EXPECT_EQ(conformance::Unproven(matrix), std::vector<std::string>(all.begin() + 1, all.end()));
 }
 
-TEST(KillMatrix, AMutantIsAsExpectedWhenAllThatIsNamedNoticesAndFaultsAreNeeded) {
-  const MutantRow good{.killed = true, .by = {"a"}};
+TEST(conformance::KillMatrix, AMutantIsAsExpectedWhenAllThatIsNamedNoticesAndFaultsAreNeeded) {
+  const conformance::MutantRow good{.killed = true, .by = {"a"}};
   EXPECT_TRUE(good.AsExpected());
-  EXPECT_FALSE(MutantRow{}.AsExpected());
-  MutantRow idle = good;
+  EXPECT_FALSE(conformance::MutantRow{}.AsExpected());
+  conformance::MutantRow idle = good;
   idle.idle = {"b"};
   EXPECT_FALSE(idle.AsExpected());
-  MutantRow plain = good;
+  conformance::MutantRow plain = good;
   plain.without_faults = {"a"};
   EXPECT_FALSE(plain.AsExpected());
 }
 
 // What the catalogue says of nodes that cannot get the test image.
 TEST(RegisteredNodes, AreEnoughWithoutTheTestImage) {
-  const auto host = MakeSimHost({});
+  const auto host = conformance::MakeSimHost({});
   int tests = 0;
   for (const Behaviour& behaviour : conformance::RegisteredBehaviours()) {
     const Entry& entry = conformance::BuiltinCatalogue().entries.find(behaviour.id)->second;
-    if (Needed(entry, "registered-nodes") == 0) continue;
+    if (conformance::Needed(entry, "registered-nodes") == 0) continue;
     ++tests;
     const reports::TestResult result =
         host->Run({.behaviour = behaviour, .backend = "sim", .settings = {.image = {.name = "kubeproof/missing:v1"}}},
@@ -356,9 +363,10 @@ TEST(RegisteredNodes, AreEnoughWithoutTheTestImage) {
   EXPECT_GT(tests, 0);
 }
 
-TEST(LeftOut, NamesTheWaysToTheTestImage) {
-  EXPECT_THAT(LeftOut({{.id = "a/b/c", .reason = reports::Reason::kNoImage}}), HasSubstr("kubeproof image push"));
-  EXPECT_THAT(LeftOut({{.id = "a/b/c", .reason = reports::Reason::kCapability, .lacking = "dns"}}),
+TEST(conformance::LeftOut, NamesTheWaysToTheTestImage) {
+  EXPECT_THAT(conformance::LeftOut({{.id = "a/b/c", .reason = reports::Reason::kNoImage}}),
+              HasSubstr("kubeproof image push"));
+  EXPECT_THAT(conformance::LeftOut({{.id = "a/b/c", .reason = reports::Reason::kCapability, .lacking = "dns"}}),
               testing::Not(HasSubstr("image")));
 }
 

@@ -24,12 +24,13 @@ constexpr char kNoResult[] = "no result: ";
 
 std::string EndingOf(reports::Outcome outcome) { return ", " + std::string(reports::OutcomeName(outcome)) + "\n"; }
 
-std::string Transcript(const PlannedJob& planned, const ClusterShape& shape, bool with_entries) {
-  fixtures::SimClusterOptions options = SimOptions(shape, *planned.entry, planned.job);
+std::string Transcript(const conformance::PlannedJob& planned, const conformance::ClusterShape& shape,
+                       bool with_entries) {
+  fixtures::SimClusterOptions options = conformance::SimOptions(shape, *planned.entry, planned.job);
   options.kept_draws = with_entries ? kKeptEntries : 0;
   // tidy: allow start, because a cluster that does not become ready has a transcript too
   fixtures::SimCluster cluster(options);
-  const reports::TestResult result = RunInSim(cluster, shape, *planned.entry, planned.job);
+  const reports::TestResult result = conformance::RunInSim(cluster, shape, *planned.entry, planned.job);
   const auto& log = cluster.world().draw_log();
   std::string text =
       std::to_string(log.hash()) + " after " + std::to_string(log.count()) + " entries" + EndingOf(result.outcome);
@@ -69,15 +70,16 @@ using Transcripts = std::pair<std::string, std::string>;
 
 // Runs each job of `which` twice; the two transcripts of each. After an early end, `aborted` has the reason, and some
 // transcripts are missing or empty.
-std::map<size_t, Transcripts> RunTwice(runtime::posix::PosixEnv& env, const Plan& plan, const ConformCommand& options,
-                                       const std::vector<size_t>& which, bool with_entries, std::string& aborted) {
+std::map<size_t, Transcripts> RunTwice(runtime::posix::PosixEnv& env, const conformance::Plan& plan,
+                                       const ConformCommand& options, const std::vector<size_t>& which,
+                                       bool with_entries, std::string& aborted) {
   std::map<size_t, Transcripts> transcripts;
   // Nor may it matter which worlds the process played before.
   constexpr size_t kUneven = 3;
-  JobPool pool(env, {.workers = options.jobs > 0 ? options.jobs : 2,
-                     .deadline = options.job_timeout,
-                     .compute = true,
-                     .batch = kUneven});
+  fixtures::JobPool pool(env, {.workers = options.jobs > 0 ? options.jobs : 2,
+                               .deadline = options.job_timeout,
+                               .compute = true,
+                               .batch = kUneven});
   const auto abort = [&](std::string reason) {
     aborted = std::move(reason);
     pool.Stop();
@@ -93,9 +95,10 @@ std::map<size_t, Transcripts> RunTwice(runtime::posix::PosixEnv& env, const Plan
              if (index % 2 == 1) DisturbProcess();
              return Transcript(plan.At(which[index / 2]), options.shape, with_entries);
            },
-           [&](size_t index, JobEnd end) {
+           [&](size_t index, fixtures::JobEnd end) {
              auto& [first, second] = transcripts[which[index / 2]];
-             (index % 2 == 0 ? first : second) = end.kind == JobEnd::Kind::kDone ? end.output : kNoResult + end.reason;
+             (index % 2 == 0 ? first : second) =
+                 end.kind == fixtures::JobEnd::Kind::kDone ? end.output : kNoResult + end.reason;
            });
   env.HandleSignals([](int) {});
   return transcripts;
@@ -118,7 +121,7 @@ reports::TestResult Compare(const conformance::Job& job, const Transcripts& tran
 
 }  // namespace
 
-int CheckDeterminism(const Plan& plan, const ConformCommand& options) {
+int CheckDeterminism(const conformance::Plan& plan, const ConformCommand& options) {
   runtime::posix::PosixEnv env({.name = "kubeproof"});
   std::vector<size_t> all;
   for (size_t i = 0; i < plan.size(); ++i) all.push_back(i);
@@ -159,23 +162,23 @@ int CheckDeterminism(const Plan& plan, const ConformCommand& options) {
   return Conclude("conform", std::move(run), {.directory = options.out, .otherwise = DefaultDirectory::kLatest});
 }
 
-int PrintTranscripts(const Plan& plan, const ConformCommand& options) {
+int PrintTranscripts(const conformance::Plan& plan, const ConformCommand& options) {
   runtime::posix::PosixEnv env({.name = "kubeproof"});
   std::vector<std::string> lines(plan.size(), "no result\n");
   const int workers = options.jobs > 0 ? options.jobs : 2;
   // An emulator, for which this is made, translates the program anew in each process. The last processes should end
   // together all the same.
   const size_t long_batch = lines.size() / (4 * static_cast<size_t>(workers));
-  JobPool pool(env, {.workers = workers,
-                     .deadline = options.job_timeout,
-                     .compute = true,
-                     .batch = std::max(kWorldsOfAProcess, long_batch)});
+  fixtures::JobPool pool(env, {.workers = workers,
+                               .deadline = options.job_timeout,
+                               .compute = true,
+                               .batch = std::max(conformance::kWorldsOfAProcess, long_batch)});
   size_t next = 0;
   reports::Claim claim("each test has a transcript");
   pool.Run([&] { return next < lines.size() ? std::optional(next++) : std::nullopt; },
            [&](size_t index) { return Transcript(plan.At(index), options.shape, false); },
-           [&](size_t index, JobEnd end) {
-             if (end.kind == JobEnd::Kind::kDone) {
+           [&](size_t index, fixtures::JobEnd end) {
+             if (end.kind == fixtures::JobEnd::Kind::kDone) {
                lines[index] = std::move(end.output);
              } else {
                claim.Refute(end.reason);

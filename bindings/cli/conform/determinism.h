@@ -7,9 +7,9 @@
 namespace kp::cli {
 
 // Returns the exit code; names the first entry of the transcripts that differs.
-int CheckDeterminism(const Plan& plan, const ConformCommand& options);
+int CheckDeterminism(const conformance::Plan& plan, const ConformCommand& options);
 
 // Prints the transcript's hash of each world, for comparison with another process's.
-int PrintTranscripts(const Plan& plan, const ConformCommand& options);
+int PrintTranscripts(const conformance::Plan& plan, const ConformCommand& options);
 
 }  // namespace kp::cli

@@ -17,13 +17,13 @@ std::string FlagWith(const std::string& name, int value, int usual) {
   return FlagWith(name, std::to_string(value), std::to_string(usual));
 }
 
-std::string KubeconfigFlags(const ClusterShape& shape) {
+std::string KubeconfigFlags(const conformance::ClusterShape& shape) {
   return (shape.kubeconfig.empty() ? " --backend remote" : FlagWith("kubeconfig", shape.kubeconfig)) +
          FlagWith("context", shape.context);
 }
 
 std::string RemoteFlags(const ConformCommand& command) {
-  const ClusterShape& shape = command.shape;
+  const conformance::ClusterShape& shape = command.shape;
   std::string flags = KubeconfigFlags(shape) + FlagWith("require-add-ons", Join(shape.required_add_ons, ","));
   flags +=
       FlagIf(shape.slow, "slow") + FlagIf(shape.faults, "faults") + FlagIf(shape.allow_disruptive, "allow-disruptive");
@@ -36,7 +36,7 @@ std::string RemoteFlags(const ConformCommand& command) {
 }
 
 std::string StoreFlags(const ConformCommand& command) {
-  const ClusterShape& shape = command.shape;
+  const conformance::ClusterShape& shape = command.shape;
   const EtcdAccess& etcd = command.etcd;
   return " --area store" + FlagWith("etcd", shape.etcd_binary) + FlagWith("etcd-endpoints", Join(etcd.endpoints, ",")) +
          FlagWith("etcd-cafile", etcd.ca_file) + FlagWith("etcd-certfile", etcd.certificate_file) +
@@ -45,8 +45,8 @@ std::string StoreFlags(const ConformCommand& command) {
 }
 
 std::string BundledFlags(const ConformCommand& command, const std::string& backend) {
-  const ClusterShape& shape = command.shape;
-  const ClusterShape usual;
+  const conformance::ClusterShape& shape = command.shape;
+  const conformance::ClusterShape usual;
   const bool is_sim = backend == "sim";
   std::string flags = " --backend " + backend;
   for (const std::string& word : command.stock.Words()) flags += " " + reports::ShellWord(word);
@@ -55,7 +55,8 @@ std::string BundledFlags(const ConformCommand& command, const std::string& backe
   if (!is_sim)
     flags += FlagIf(shape.slow, "slow") + FlagIf(shape.real_containers, "real-containers") + FlagWith("cni", shape.cni);
   flags += FlagWith("members", shape.members, shape.faults ? 3 : usual.members);
-  if (is_sim && shape.tls != usual.tls) flags += shape.tls == TlsChoice::kAlways ? " --tls always" : " --tls never";
+  if (is_sim && shape.tls != usual.tls)
+    flags += shape.tls == conformance::TlsChoice::kAlways ? " --tls always" : " --tls never";
   flags += FlagWith("ip-family", shape.ip_family, usual.ip_family) + FlagWith("nodes", shape.nodes, usual.nodes);
   if (!is_sim) flags += FlagWith("etcd-servers", shape.etcd_servers);
   if (shape.release != usual.release) flags += " --emulated-version 1." + std::to_string(shape.release);
@@ -71,7 +72,7 @@ std::string ConformReplayCommand(const ConformCommand& command, const conformanc
   line += job.backend == "remote"        ? RemoteFlags(command)
           : command.shape.IsStoreAlone() ? StoreFlags(command)
                                          : BundledFlags(command, job.backend);
-  if (IsPythonTest(job.behaviour.variant)) line += FlagWith("tests", Join(command.tests, ","));
+  if (conformance::IsPythonTest(job.behaviour.variant)) line += FlagWith("tests", Join(command.tests, ","));
   line += " --id " + std::string(job.behaviour.id);
   if (!is_sim) line += FlagWith("image", job.settings.image.name, conformance::kBundledImage);
   if (is_sim || conformance::IsGenerated(job.behaviour.id)) line += " --seed " + std::to_string(job.seed);
@@ -80,7 +81,7 @@ std::string ConformReplayCommand(const ConformCommand& command, const conformanc
   return line;
 }
 
-std::string ConformCleanUpCommand(const ClusterShape& shape, const std::string& mark) {
+std::string ConformCleanUpCommand(const conformance::ClusterShape& shape, const std::string& mark) {
   return "kubeproof conform" + KubeconfigFlags(shape) + " --clean-up" + (mark.empty() ? "" : "=" + mark);
 }
 

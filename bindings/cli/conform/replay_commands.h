@@ -11,6 +11,6 @@ namespace kp::cli {
 std::string ConformReplayCommand(const ConformCommand& command, const conformance::Job& job);
 
 // Returns the command that removes the objects of the run with this mark, or of all ended runs for "".
-std::string ConformCleanUpCommand(const ClusterShape& shape, const std::string& mark);
+std::string ConformCleanUpCommand(const conformance::ClusterShape& shape, const std::string& mark);
 
 }  // namespace kp::cli

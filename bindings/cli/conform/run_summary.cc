@@ -37,13 +37,14 @@ void PrintChanges(const RunRecord& run) {
 
 }  // namespace
 
-void PrintSummary(const ConformResult& ended) {
+void PrintSummary(const conformance::ConformResult& ended) {
   const RunRecord& run = ended.run;
-  if (ended.health) std::printf("%s", HealthTable(*ended.health).c_str());
-  std::printf("%s%s", ListObstacles(run).c_str(), conformance::DescribeEntries(AcceptedFindings(), run).c_str());
+  if (ended.health) std::printf("%s", conformance::HealthTable(*ended.health).c_str());
+  std::printf("%s%s", conformance::ListObstacles(run).c_str(),
+              conformance::DescribeEntries(AcceptedFindings(), run).c_str());
   PrintChanges(run);
   std::printf("%s%s%s", ended.load.c_str(), ended.faults.Table().c_str(),
-              DescribeExplorations(run, IsVerbose()).c_str());
+              conformance::DescribeExplorations(run, IsVerbose()).c_str());
   for (const std::string& backend : run.backends) {
     std::map<Outcome, int> counts;
     for (const reports::TestResult& result : run.results) {

@@ -5,6 +5,6 @@
 
 namespace kp::cli {
 
-void PrintSummary(const ConformResult& ended);
+void PrintSummary(const conformance::ConformResult& ended);
 
 }  // namespace kp::cli

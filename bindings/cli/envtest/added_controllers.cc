@@ -40,7 +40,7 @@ std::string ValueOf(const std::vector<std::string>& flags, std::string_view name
 }
 
 std::string TextOf(const std::string& path) {
-  const Result<std::string> text = path.empty() ? std::string() : ReadFile(path);
+  const Result<std::string> text = path.empty() ? std::string() : fixtures::ReadFile(path);
   return text.ok() ? *text : "";
 }
 

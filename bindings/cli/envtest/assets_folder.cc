@@ -62,7 +62,7 @@ Status KeepOriginal(const fs::path& path) {
   const auto text = fs::file_size(path, error) < kLargestScript ? containers::ReadFile(path) : std::string();
   // text of: shell scripts
   if (text.ok() && text->find("' envtest " + std::string(kKubeApiserver)) != std::string::npos) return Status::Ok();
-  error = RenameToOriginal(path);
+  error = fixtures::RenameToOriginal(path);
   return error ? Refused(path, error) : Status::Ok();
 }
 

@@ -37,7 +37,7 @@ TEST_F(AssetsFolderTest, StartsTheServerWithWhatWasAskedFor) {
   const Assets assets = {.program = "/it's/kubeproof", .flags = {"--controllers", "--nodes=3"}};
   ASSERT_TRUE(MakeAssets(folder_, {.program = "/opt/kubeproof"}).ok());
   ASSERT_TRUE(MakeAssets(folder_, assets).ok()) << "in place of a link";
-  EXPECT_EQ(*ReadFile(folder_ / "kube-apiserver"),
+  EXPECT_EQ(*fixtures::ReadFile(folder_ / "kube-apiserver"),
             "#!/bin/sh\nexec '/it'\\''s/kubeproof' envtest kube-apiserver '--controllers' '--nodes=3' -- \"$@\"\n");
   EXPECT_EQ(fs::status(folder_ / "kube-apiserver").permissions() & fs::perms::others_exec, fs::perms::others_exec);
   ASSERT_TRUE(MakeAssets(folder_, {.program = "/opt/kubeproof"}).ok());
@@ -47,20 +47,20 @@ TEST_F(AssetsFolderTest, StartsTheServerWithWhatWasAskedFor) {
 
 TEST_F(AssetsFolderTest, KeepsTheProgramsThatWereThere) {
   for (const char* name : {"etcd", "etcd.original", "kube-apiserver", "kubectl"}) {
-    ASSERT_TRUE(WriteFile(folder_ / name, name).ok());
+    ASSERT_TRUE(fixtures::WriteFile(folder_ / name, name).ok());
   }
   const Assets assets = {.program = "/opt/kubeproof", .kubectl = folder_ / "kubectl", .flags = {"--controllers"}};
   for (int run = 0; run < 2; ++run) ASSERT_TRUE(MakeAssets(folder_, assets).ok());
   EXPECT_EQ(fs::read_symlink(folder_ / "etcd"), "/opt/kubeproof");
   ASSERT_EQ(containers::NamesIn(folder_).size(), 6U);
-  EXPECT_EQ(*ReadFile(folder_ / "etcd.original"), "etcd.original");
-  EXPECT_EQ(*ReadFile(folder_ / "etcd.original.original"), "etcd");
-  EXPECT_EQ(*ReadFile(folder_ / "kube-apiserver.original"), "kube-apiserver");
-  EXPECT_EQ(*ReadFile(folder_ / "kubectl"), "kubectl");
+  EXPECT_EQ(*fixtures::ReadFile(folder_ / "etcd.original"), "etcd.original");
+  EXPECT_EQ(*fixtures::ReadFile(folder_ / "etcd.original.original"), "etcd");
+  EXPECT_EQ(*fixtures::ReadFile(folder_ / "kube-apiserver.original"), "kube-apiserver");
+  EXPECT_EQ(*fixtures::ReadFile(folder_ / "kubectl"), "kubectl");
 }
 
 TEST_F(AssetsFolderTest, SaysWhatItCannotWrite) {
-  ASSERT_TRUE(WriteFile(folder_ / "file", "").ok());
+  ASSERT_TRUE(fixtures::WriteFile(folder_ / "file", "").ok());
   const Status made = MakeAssets(folder_ / "file", {.program = "/opt/kubeproof"});
   EXPECT_NE(made.message().find((folder_ / "file").string()), std::string::npos) << made.message();
 }
@@ -76,14 +76,14 @@ TEST(AssetsFolder, IsApartForEachProgramAndItsFlags) {
 
 // An update changes where such a link leads.
 TEST_F(AssetsFolderTest, TheProgramIsKnownAsItWasCalled) {
-  ASSERT_TRUE(WriteFile(folder_ / "kubeproof-1", "").ok());
+  ASSERT_TRUE(fixtures::WriteFile(folder_ / "kubeproof-1", "").ok());
   fs::create_symlink(folder_ / "kubeproof-1", folder_ / "kubeproof");
   const std::string program = folder_ / "kubeproof-1";
   const std::string link = folder_ / "kubeproof";
   EXPECT_EQ(LastingPath(link, "", program), link);
   EXPECT_EQ(LastingPath("kubeproof", "/nonexistent::" + folder_.string(), program), link);
   EXPECT_EQ(LastingPath("kubeproof", "/nonexistent", program), program);
-  ASSERT_TRUE(WriteFile(folder_ / "other", "").ok());
+  ASSERT_TRUE(fixtures::WriteFile(folder_ / "other", "").ok());
   EXPECT_EQ(LastingPath((folder_ / "other").string(), "", program), program);
   EXPECT_EQ(LastingPath("/proc/self/exe", "", program), program);
 }
@@ -93,7 +93,7 @@ TEST_F(AssetsFolderTest, KubectlIsNeverThisProgram) {
   fs::create_symlink("/proc/self/exe", folder_ / "assets/kubectl");
   const std::string path = (folder_ / "assets").string() + ":" + folder_.string();
   EXPECT_EQ(FindKubectl(path), "");
-  ASSERT_TRUE(WriteFile(folder_ / "kubectl", "#!/bin/sh\n").ok());
+  ASSERT_TRUE(fixtures::WriteFile(folder_ / "kubectl", "#!/bin/sh\n").ok());
   EXPECT_EQ(FindKubectl(path), "") << "it cannot be run";
   fs::permissions(folder_ / "kubectl", fs::perms::owner_all);
   EXPECT_EQ(FindKubectl(path), folder_ / "kubectl");

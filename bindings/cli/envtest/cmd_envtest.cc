@@ -67,9 +67,10 @@ int PrintFolder(const EnvtestFlags& wanted) {
   const Assets assets = {.program = LastingPath(program_invocation_name, PathVariable(), program),
                          .kubectl = FindKubectl(PathVariable()),
                          .flags = FlagsFor(wanted)};
-  const std::string data = std::filesystem::path(UserImageFolder()).parent_path();
+  const std::string data = std::filesystem::path(fixtures::UserImageFolder()).parent_path();
   const std::string version = KubernetesVersion(wanted.release).substr(1);
-  const std::string folder = wanted.folder.empty() ? AssetsFolder(data, assets, version) : Absolute(wanted.folder);
+  const std::string folder =
+      wanted.folder.empty() ? AssetsFolder(data, assets, version) : fixtures::Absolute(wanted.folder);
   if (const Status made = MakeAssets(folder, assets); !made.ok()) {
     return Complain("envtest", made.message() + "; use --dir to choose another directory", kEnvironment);
   }

@@ -31,7 +31,7 @@ int WriteReference(const std::string& wanted, const std::string& directory) {
     if (wanted != name && wanted != "all") continue;
     if (directory.empty()) {
       PrintPage(page());
-    } else if (const Status written = WriteReportFile(directory + "/" + name + ".md", page()); !written.ok()) {
+    } else if (const Status written = reports::WriteReportFile(directory + "/" + name + ".md", page()); !written.ok()) {
       return Complain("help", written.message(), kEnvironment);
     }
   }

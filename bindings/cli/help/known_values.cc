@@ -95,7 +95,7 @@ Candidates FaultDetails() {
 
 Candidates ScenarioNames() {
   Candidates candidates;
-  for (const auto& [name, scenario] : Scenarios()) candidates.push_back({name, scenario.about});
+  for (const auto& [name, scenario] : fixtures::Scenarios()) candidates.push_back({name, scenario.about});
   return candidates;
 }
 

@@ -55,7 +55,7 @@ struct CheckFlags {
   bool independent = false;
   int steps = kNotGiven;
   int memory = kNotGiven;
-  int events = kMostEvents;
+  int events = reports::kMostEvents;
   Memory* limited = nullptr;  // where `memory` is given
   reports::RunRecord run;
 };
@@ -103,8 +103,8 @@ Status KeepOnlyKeys(const CheckFlags& flags, std::vector<history::Event>& events
 }
 
 Result<history::Recording> Read(const CheckFlags& flags) {
-  if (Status size = CheckHistorySize(flags.file, flags.events); !size.ok()) return size;
-  Result<std::string> text = ReadAtMost(flags.file, LargestHistory(flags.events));
+  if (Status size = reports::CheckHistorySize(flags.file, flags.events); !size.ok()) return size;
+  Result<std::string> text = fixtures::ReadAtMost(flags.file, reports::LargestHistory(flags.events));
   if (!text.ok()) return text.status();
   if (text->empty()) return Status(Code::kInvalidArgument, flags.file + " is empty");
   Result<history::Recording> recording = ReadAs(*text, flags.format);
@@ -124,15 +124,16 @@ int ConcludeCheck(const CheckFlags& flags, const history::Recording& recording,
                   const std::vector<reports::Judgement>& judgements, reports::Claim claim) {
   if (flags.limited) flags.limited->taker = "writing the report takes";
   const bool has_page = !flags.out.empty() && !judgements.empty();
-  const Status written = has_page ? WriteRecordedRun(flags.out, recording, judgements) : Status();
+  const Status written = has_page ? reports::WriteRecordedRun(flags.out, recording, judgements) : Status();
   if (!written.ok()) {
     const int code = Complain("history check", written.message(), kEnvironment);
     if (claim.refutations.empty()) return code;
   }
   reports::RunRecord run = flags.run;
   run.server = recording.server;
-  AddOnlyResult(run, {.id = "check/" + CheckNameOf(flags), .backend = recording.backend, .seed = recording.seed},
-                std::move(claim), flags.lint ? "test-mistake" : "invalid-history");
+  reports::AddOnlyResult(run,
+                         {.id = "check/" + CheckNameOf(flags), .backend = recording.backend, .seed = recording.seed},
+                         std::move(claim), flags.lint ? "test-mistake" : "invalid-history");
   return Conclude("history check", std::move(run),
                   {.directory = written.ok() ? flags.out : "",
                    .otherwise = DefaultDirectory::kNone,
@@ -158,7 +159,7 @@ int Lint(const CheckFlags& flags) {
   } else {
     if (mistakes.empty() && operations > 0) std::puts("no mistakes found in the test");
   }
-  return ConcludeCheck(flags, *recording, {JudgementOf("lint", claim)}, claim);
+  return ConcludeCheck(flags, *recording, {reports::JudgementOf("lint", claim)}, claim);
 }
 
 int Convert(const CheckFlags& flags) {
@@ -194,12 +195,12 @@ Result<linearizability::CheckOptions> OptionsOf(const CheckFlags& flags) {
 Status Draw(const CheckFlags& flags, const linearizability::Report& report, const linearizability::ModelKind& kind,
             const std::vector<history::Event>& events) {
   if (!flags.html.empty()) {
-    Status status = WriteFile(flags.html, linearizability::DrawPage(report, kind, events));
+    Status status = fixtures::WriteFile(flags.html, linearizability::DrawPage(report, kind, events));
     if (!status.ok()) return status;
   }
   if (flags.svg.empty()) return Status::Ok();
   for (const linearizability::ObjectVerdict& object : report.objects) {
-    if (object.core) return WriteFile(flags.svg, linearizability::DrawCore(object, kind));
+    if (object.core) return fixtures::WriteFile(flags.svg, linearizability::DrawCore(object, kind));
   }
   return Status::Ok();
 }
@@ -252,9 +253,9 @@ int Check(const CheckFlags& flags) {
   } else {
     std::fputs(verdict->explanation.c_str(), stdout);
   }
-  reports::Claim claim = HistoryClaim(*recording, *verdict);
+  reports::Claim claim = reports::HistoryClaim(*recording, *verdict);
   if (!flags.only.empty()) claim.Limit("--only selected the keys " + Join(flags.only, ", "));
-  return ConcludeCheck(flags, *recording, JudgementsOf(CheckNameOf(flags), *verdict, claim), claim);
+  return ConcludeCheck(flags, *recording, reports::JudgementsOf(CheckNameOf(flags), *verdict, claim), claim);
 }
 
 int ShowCheck(const CheckFlags& flags) {

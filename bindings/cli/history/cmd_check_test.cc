@@ -15,7 +15,7 @@ struct Said {
 };
 
 Said CheckText(const std::string& history, std::vector<std::string> flags) {
-  const TestFile file("history", history);
+  const fixtures::TestFile file("history", history);
   flags.insert(flags.begin(), {"kubeproof", "history", "check", file.path()});
   std::vector<char*> argv;
   for (std::string& flag : flags) argv.push_back(flag.data());

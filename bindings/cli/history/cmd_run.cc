@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::string_view kRecord = "history record";
 
-int ConcludeHistory(Result<HistoryResult> result, DefaultDirectory otherwise) {
+int ConcludeHistory(Result<chaos::HistoryResult> result, DefaultDirectory otherwise) {
   const Status error = result.status();
   if (!error.ok())
     return Complain(kRecord, error.message(), error.code() == Code::kUnavailable ? kEnvironment : kUsage);
@@ -24,19 +24,19 @@ int ConcludeHistory(Result<HistoryResult> result, DefaultDirectory otherwise) {
 
 int ReplayRun(const RunFlags& flags) {
   const std::string& path = flags.replay;
-  const Result<std::string> text = ReadText(path);
+  const Result<std::string> text = fixtures::ReadText(path);
   if (!text.ok()) return Complain(kRecord, text.error().message(), kUsage);
   const auto replay = chaos::ParseReplay(*text);
   const Status usable = replay.ok() ? workloads::FindWorkload(replay->workload).status() : replay.status();
   if (!usable.ok()) return Complain(kRecord, path + ": " + usable.message(), kUsage);
   if (flags.dry_run)
     return PrintDryRun("replay the workload " + replay->workload + " of " + path + " in the simulator");
-  return ConcludeHistory(ReplayHistory(*replay, flags.history.directory, BeginRun(flags.arguments), stdout),
+  return ConcludeHistory(chaos::ReplayHistory(*replay, flags.history.directory, BeginRun(flags.arguments), stdout),
                          DefaultDirectory::kNone);
 }
 
 int RecordRun(const RunFlags& flags) {
-  HistoryOptions options = flags.history;
+  chaos::HistoryOptions options = flags.history;
   const Result<fixtures::StockOptions> stock = flags.stock.Resolve();
   if (!stock.ok()) return Complain(kRecord, stock.status().message(), kEnvironment);
   options.stock = *stock;
@@ -47,12 +47,12 @@ int RecordRun(const RunFlags& flags) {
     const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + ActiveMutant() + " ";
     return "kubeproof " + mutant + "history record --replay " + reports::ShellWord(path);
   };
-  return ConcludeHistory(RecordHistories(options, BeginRun(flags.arguments), stdout), DefaultDirectory::kNew);
+  return ConcludeHistory(chaos::RecordHistories(options, BeginRun(flags.arguments), stdout), DefaultDirectory::kNew);
 }
 
-int ShowRun(const HistoryOptions& options) {
+int ShowRun(const chaos::HistoryOptions& options) {
   const std::string listed = options.faults_text.empty() ? "none" : options.faults_text;
-  const std::string faults = options.faults == HistoryOptions::Faults::kListed ? listed : "drawn from the seed";
+  const std::string faults = options.faults == chaos::HistoryOptions::Faults::kListed ? listed : "drawn from the seed";
   return PrintDryRun("record and check the workload " + options.run.workload.name + " for " + options.duration_text,
                      {"backend: " + options.backend, "clients: " + std::to_string(options.run.clients),
                       "faults: " + faults, SeedsText(options.seed, options.seeds)});

@@ -132,7 +132,7 @@ Result<RunFlags> ParseRunFlags(int argc, char** argv) {
   if (status.ok()) status = parser.Given("replay") ? CheckReplayFlags(parser, flags) : ParseRunOptions(flags);
   if (status.ok() && flags.replay.empty()) status = ChooseRunBackend(parser, flags);
   if (!status.ok()) return status;
-  using enum HistoryOptions::Faults;
+  using enum chaos::HistoryOptions::Faults;
   if (flags.nemesis == chaos::kSwarm) flags.history.faults = kDrawn;
   if (flags.nemesis.empty() && flags.history.is_simulated()) flags.history.faults = kDrawnOptionally;
   return flags;

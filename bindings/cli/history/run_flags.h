@@ -11,7 +11,7 @@
 namespace kp::cli {
 
 struct RunFlags {
-  HistoryOptions history{.duration_text = "20s"};  // without the stock release, which may have to be installed
+  chaos::HistoryOptions history{.duration_text = "20s"};  // without the stock release, which may have to be installed
   std::string workload = "register";
   std::string nemesis;
   std::string replay;

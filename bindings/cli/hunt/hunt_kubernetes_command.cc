@@ -67,7 +67,7 @@ std::string SettingsOf(const SearchFlags& wanted) {
 
 Result<hunt::Checkpoint> ReadCheckpoint(const std::string& directory, const SearchFlags& wanted) {
   const std::string path = directory + "/checkpoint.json";
-  const Result<std::string> text = ReadText(path);
+  const Result<std::string> text = fixtures::ReadText(path);
   if (!text.ok()) return text.status();
   Result<hunt::Checkpoint> checkpoint = hunt::ParseCheckpoint(*text);
   if (!checkpoint.ok()) return Status(Code::kInvalidArgument, path + ": " + checkpoint.status().message());
@@ -78,7 +78,7 @@ Result<hunt::Checkpoint> ReadCheckpoint(const std::string& directory, const Sear
 }
 
 Result<hunt::Checkpoint> LoadCheckpoint(const SearchFlags& wanted) {
-  for (const std::string& run : RunsToResume(wanted.out)) {
+  for (const std::string& run : reports::RunsToResume(wanted.out)) {
     if (Result<hunt::Checkpoint> checkpoint = ReadCheckpoint(run, wanted); checkpoint.ok()) return checkpoint;
   }
   return ReadCheckpoint(wanted.out, wanted);
@@ -90,7 +90,7 @@ hunt::HuntOptions OptionsOf(const SearchFlags& wanted, const Arenas& arenas) {
           .scenarios = HasScenarios(wanted) ? std::optional(ScenariosOf(wanted)) : std::nullopt,
           .models = ModelsOf(wanted),
           .run_models = std::bind_front(RunModels, wanted),
-          .model_jobs = Cores(),
+          .model_jobs = fixtures::Cores(),
           .duration = *ParseDuration(wanted.duration),
           .rounds = wanted.rounds,
           .independent_rounds = wanted.seeds > 0,
@@ -99,7 +99,7 @@ hunt::HuntOptions OptionsOf(const SearchFlags& wanted, const Arenas& arenas) {
 }
 
 int SearchForBugs(SearchFlags wanted, reports::RunRecord run) {
-  if (wanted.out.empty()) wanted.out = OwnDirectory();
+  if (wanted.out.empty()) wanted.out = reports::OwnDirectory();
   Result<hunt::Checkpoint> state = wanted.resume ? LoadCheckpoint(wanted) : hunt::Checkpoint{SettingsOf(wanted)};
   if (!state.ok()) return Complain(kHuntKubernetes, "--resume: " + state.status().message(), kUsage);
   // The time in which releases are installed does not count.

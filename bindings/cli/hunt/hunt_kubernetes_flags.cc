@@ -67,7 +67,7 @@ Status CheckModes(const SearchFlags& wanted, const Flags& flags) {
 
 Result<fixtures::StockOptions> StockOf(const std::string& flag, const std::string& name, bool real_containers) {
   const auto& components = real_containers ? fixtures::AllStockComponents() : fixtures::StockControlPlane();
-  const auto release = FindStockRelease(name, components);
+  const auto release = fixtures::FindStockRelease(name, components);
   if (!release.ok()) return Status(release.status().code(), flag + ": " + release.status().message());
   return fixtures::StockOptions{.release = *release, .components = components};
 }

@@ -35,15 +35,15 @@ Result<hunt::ModelResults> RunModels(const SearchFlags& wanted, const hunt::Mode
   while (child.ok() && child->Running() && !search::IsInterrupted()) env.RunFor(20ms);
   if (child.ok() && child->Running()) child->Signal(SIGTERM);
   const int code = child.ok() ? child->Wait() : kEnvironment;
-  const Result<std::string> output = ReadFile("/proc/self/fd/" + std::to_string(log));
+  const Result<std::string> output = fixtures::ReadFile("/proc/self/fd/" + std::to_string(log));
   close(log);
-  Result<reports::RunRecord> run = child.ok() ? ReadRun(directory) : child.status();
+  Result<reports::RunRecord> run = child.ok() ? reports::ReadRun(directory) : child.status();
   // A run that could not start has a report too.
   if (!run.ok() || run->results.empty() || code == kUsage || code == kEnvironment)
     return Status(Code::kUnavailable, "the models did not run: " + std::string(Trim(output.ok() ? *output : "")));
   hunt::ModelResults results{*run};
   for (const reports::TestResult& test : run->results) {
-    if (std::ranges::contains(test.timeline, kFaultsBit, &reports::TimelineEntry::object))
+    if (std::ranges::contains(test.timeline, conformance::kFaultsBit, &reports::TimelineEntry::object))
       results.faulted.insert(test.id);
   }
   return results;

@@ -120,7 +120,8 @@ int ShowOperatorHunt(const HuntFlags& wanted) {
   for (const operators::Sample& sample : wanted.hunt.samples) lines.push_back("use the sample " + sample.name);
   if (!wanted.objects.empty()) lines.push_back("apply " + Join(wanted.objects, ", then "));
   lines.push_back("try " + TrialsOf(wanted) + (wanted.IsReplay() ? "" : ", for up to " + FormatDuration(wanted.time)));
-  return PrintDryRun("run " + Join(CommandWithoutValues(release.command), " ") + " in new local clusters, and", lines);
+  return PrintDryRun(
+      "run " + Join(fixtures::CommandWithoutValues(release.command), " ") + " in new local clusters, and", lines);
 }
 
 search::Terms WordsOf(const HuntFlags& wanted) {

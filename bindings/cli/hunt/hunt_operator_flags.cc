@@ -119,8 +119,8 @@ Status ParseSurroundings(HuntOperatorFlags& wanted) {
   }
   for (const std::string& name : hunted.passed_variables) {
     if (name.contains('=')) return Wrong("--pass-env takes the names of variables, without their values");
-    if (Variable(name.c_str()).empty()) return Wrong("--pass-env: the variable " + name + " is not set");
-    Redaction::OfProcess().Hide(Variable(name.c_str()));
+    if (fixtures::Variable(name.c_str()).empty()) return Wrong("--pass-env: the variable " + name + " is not set");
+    fixtures::Redaction::OfProcess().Hide(fixtures::Variable(name.c_str()));
   }
   return Status::Ok();
 }
@@ -166,13 +166,14 @@ Status ParseHuntOperatorFlags(int argc, char** argv, HuntOperatorFlags& wanted) 
     hunt.hunted.ready = *ready;
   }
   if (flags.Given("nodes")) hunt.hunted.nodes = wanted.nodes;
-  const std::string usual_log = (wanted.out.empty() ? OwnDirectory(kUsualHuntDirectory) : wanted.out) + "/operator.log";
-  hunt.hunted.log = Absolute(flags.Given("log") ? wanted.log : usual_log);
+  const std::string usual_log =
+      (wanted.out.empty() ? reports::OwnDirectory(kUsualHuntDirectory) : wanted.out) + "/operator.log";
+  hunt.hunted.log = fixtures::Absolute(flags.Given("log") ? wanted.log : usual_log);
   wanted.time = *time;
   hunt.seed = static_cast<uint64_t>(wanted.seed);
   if (flags.Given("jobs") && (hunt.jobs < 1 || hunt.jobs > kMostHuntJobs)) return Wrong("--jobs: expected 1 to 1000");
   if (Status shard = flags.Given("shard") ? ParseShard(wanted.shard, hunt) : Status::Ok(); !shard.ok()) return shard;
-  for (std::string& store : hunt.hunted.image_stores) store = Absolute(store);
+  for (std::string& store : hunt.hunted.image_stores) store = fixtures::Absolute(store);
   return wanted.stock.Check(false);
 }
 

@@ -86,9 +86,9 @@ Status ReadInstall(HuntOperatorFlags& wanted) {
 Status ReadDefinitions(const HuntOperatorFlags& wanted, operators::HuntedOperator& hunted) {
   std::string path = wanted.definitions;
   if (path.empty() && DefinitionsOf(hunted).empty() && IsThere(kUsualDefinitions)) path = kUsualDefinitions;
-  for (const auto& file : ManifestsBelow(path)) {
-    const auto text = ReadText(file);
-    const auto found = text.ok() ? DefinitionsIn(*text) : text.status();
+  for (const auto& file : fixtures::ManifestsBelow(path)) {
+    const auto text = fixtures::ReadText(file);
+    const auto found = text.ok() ? fixtures::DefinitionsIn(*text) : text.status();
     if (!found.ok()) return BadInput("--crds: " + file.string() + ": " + found.status().message());
     hunted.definitions.insert(hunted.definitions.end(), found->begin(), found->end());
   }
@@ -99,7 +99,7 @@ Status ReadDefinitions(const HuntOperatorFlags& wanted, operators::HuntedOperato
 Status ReadObjects(const HuntOperatorFlags& wanted, const std::vector<std::string>& paths,
                    std::vector<std::vector<Value>>& lists) {
   for (const std::string& path : paths) {
-    const auto objects = ObjectsBelow(path);
+    const auto objects = fixtures::ObjectsBelow(path);
     if (!objects.ok()) return BadInput("--objects: " + objects.status().message());
     if (objects->empty()) return BadInput("--objects: there are no objects in " + path);
     lists.push_back(*objects);
@@ -167,14 +167,14 @@ Status ReadScripts(const HuntOperatorFlags& wanted, operators::HuntedOperator& h
     hunted.acceptance = AcceptedFindings();
   }
   if (!wanted.pod_rules.empty()) {
-    const Result<std::string> rules = ReadText(wanted.pod_rules);
+    const Result<std::string> rules = fixtures::ReadText(wanted.pod_rules);
     const Status valid = rules.ok() ? kubelet::SimRules::Parse(*rules).status() : rules.status();
     if (!valid.ok()) return BadInput("--pod-rules: " + valid.message());
     const std::vector<Value> lists = *api::ParseYamlDocuments(*rules);
     if (!lists.empty()) hunted.pod_rules = api::ToJson(lists[0]);
   }
   if (wanted.answers.empty()) return Status::Ok();
-  const Result<std::string> text = ReadText(wanted.answers);
+  const Result<std::string> text = fixtures::ReadText(wanted.answers);
   const Result<operators::PodAnswers> answers = text.ok() ? operators::PodAnswers::Parse(*text) : text.status();
   if (!answers.ok()) return BadInput("--answers: " + answers.status().message());
   hunted.answers = *answers;
@@ -187,7 +187,8 @@ bool ResumesEarlierRelease(HuntOperatorFlags wanted) {
     return false;
   wanted.objects = {kUsualSamples};
   return ReadDefinitions(wanted, wanted.hunt.hunted).ok() && ReadScenarios(wanted).ok() &&
-         search::LoadLedger(wanted.out.empty() ? OwnDirectory(kUsualHuntDirectory) : wanted.out, SettingsOf(wanted))
+         search::LoadLedger(wanted.out.empty() ? reports::OwnDirectory(kUsualHuntDirectory) : wanted.out,
+                            SettingsOf(wanted))
              .ok();
 }
 
@@ -226,13 +227,13 @@ std::string SettingsOf(const HuntOperatorFlags& wanted) {
          (wanted.IsSurvey() ? " --plan none" : "") + flag("only", wanted.only) + flag("fields", wanted.changes.fields) +
          flag("skip-fields", wanted.changes.skipped_fields) + flag("install", {install}) +
          flag("values", wanted.install.values) + flag("scenario", {hunt.scenario}) +
-         flag("upgrade-from", {PublicArguments({"--upgrade-from", wanted.upgrade_from}).back()}) +
+         flag("upgrade-from", {fixtures::PublicArguments({"--upgrade-from", wanted.upgrade_from}).back()}) +
          flag("shard", {wanted.shard}) + flag("old-install", wanted.old_install) +
          flag("deployment", {wanted.install.workload}) + flag("ready", {wanted.ready}) +
          flag("stand-in", wanted.stand_ins) + flag("pod-rules", {wanted.pod_rules}) +
          flag("answers", {wanted.answers}) + flag("accept", accepted) +
          (wanted.stock.given() ? " " + Join(wanted.stock.Words(), " ") : "") + " " +
-         reports::ShellLine(PublicArguments(command)) + ", with the CRDs and objects " +
+         reports::ShellLine(fixtures::PublicArguments(command)) + ", with the CRDs and objects " +
          HexEncode(Sha256(objects)).substr(0, 12) + (ActiveMutant().empty() ? "" : " and the mutant " + ActiveMutant());
 }
 

@@ -58,7 +58,7 @@ std::string FileNameOf(const search::Counterexample& found) {
 }
 
 Result<SavedFinding> ReadFinding(const std::string& path) {
-  const Result<std::string> text = ReadText(path);
+  const Result<std::string> text = fixtures::ReadText(path);
   const Result<Value> saved = text.ok() ? api::ParseYamlFile(*text) : text.status();
   const auto wrong = [&](const std::string& why) { return Status(Code::kInvalidArgument, path + ": " + why); };
   if (!saved.ok()) return wrong(saved.status().message());
@@ -83,7 +83,8 @@ Result<std::vector<SavedFinding>> ReadFindings(const FindingsReplay& replay) {
       return Status(Code::kInvalidArgument, path + ": no such file or directory");
     // The directory of a run stands for its findings.
     const bool is_run = std::filesystem::exists(path + "/results.json", error);
-    for (const std::filesystem::path& file : ManifestsBelow(is_run ? path + "/" + kFindingsDirectory : path)) {
+    for (const std::filesystem::path& file :
+         fixtures::ManifestsBelow(is_run ? path + "/" + kFindingsDirectory : path)) {
       const Result<SavedFinding> finding = ReadFinding(file);
       if (!finding.ok()) return finding.status();
       if (MatchesWildcards(replay.only, finding->rule)) findings.push_back(*finding);
@@ -169,14 +170,15 @@ int ReplayFindings(const FindingsReplay& replay) {
   if (!findings.ok()) return Complain("report replay", findings.status().message(), kUsage);
   if (replay.is_dry_run) {
     for (const SavedFinding& finding : *findings)
-      std::puts(reports::Printable(reports::ShellLine(PublicArguments(WordsOf(finding, replay)))).c_str());
+      std::puts(reports::Printable(reports::ShellLine(fixtures::PublicArguments(WordsOf(finding, replay)))).c_str());
     return kNothingToJudge;
   }
   // A replay mostly waits.
   std::deque<RunningReplay> running;
   std::vector<int> codes;
   for (auto next = findings->begin(); codes.size() < findings->size(); running.pop_front()) {
-    while (next != findings->end() && std::ssize(running) <= Cores()) running.push_back(StartReplay(*next++, replay));
+    while (next != findings->end() && std::ssize(running) <= fixtures::Cores())
+      running.push_back(StartReplay(*next++, replay));
     codes.push_back(FinishReplay(running.front()));
   }
   return Concluded(codes);

@@ -15,11 +15,12 @@ namespace kp::cli {
 
 Result<search::Campaign> BeginSearch(const SearchStart& start) {
   search::CatchInterruptions();
-  const std::string path = start.out.empty() ? OwnDirectory() : start.out;
+  const std::string path = start.out.empty() ? reports::OwnDirectory() : start.out;
   const Result<search::Ledger> earlier =
       start.resume ? search::LoadLedger(path, start.settings, start.migration) : search::Ledger();
   if (!earlier.ok()) return Status(Code::kInvalidArgument, "--resume: " + earlier.status().message());
-  if (Status kept = path.empty() ? Status::Ok() : SetAsideEarlierSearch(path, start.settings, start.resume); !kept.ok())
+  if (Status kept = path.empty() ? Status::Ok() : reports::SetAsideEarlierSearch(path, start.settings, start.resume);
+      !kept.ok())
     return kept;
   Result<search::RunDirectory> directory = path.empty() ? search::RunDirectory() : search::RunDirectory::Open(path);
   if (!directory.ok()) return Status(Code::kInvalidArgument, "--out: " + directory.status().message());

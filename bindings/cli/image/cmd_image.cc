@@ -33,7 +33,7 @@ using containers::ImageStore;
 using containers::TarEntry;
 
 struct ImageFlags {
-  std::string store = UserImageFolder();
+  std::string store = fixtures::UserImageFolder();
   std::string docker_config;
   std::string login;  // for push and pull
   std::string ca_file;
@@ -167,9 +167,9 @@ Status Pull(const std::string& name, const ImageFlags& flags) {
   containers::ImagePullOptions options;
   options.store = flags.store;
   options.image = name;
-  options.proxy = UserProxy;
-  options.ca_file = flags.ca_file.empty() ? Authorities(env.disk()) : flags.ca_file;
-  options.on_unverified = WarnOfUnusedCaFile(flags.ca_file);
+  options.proxy = fixtures::UserProxy;
+  options.ca_file = flags.ca_file.empty() ? fixtures::Authorities(env.disk()) : flags.ca_file;
+  options.on_unverified = fixtures::WarnOfUnusedCaFile(flags.ca_file);
   options.host_folders = flags.host_folders;
   options.docker_config = flags.login;
   if (!flags.die_with_parent) options.login_from = "--docker-config";  // otherwise, a kubelet is pulling
@@ -196,10 +196,11 @@ bool IsStandardOutput(const std::string& file) {
 
 // `image export` and `image push`: names what it made.
 Status Leave(const std::string& verb, const std::vector<std::string>& words, const ImageFlags& flags) {
-  const ImageSource source{flags.store, words[0]};
+  const fixtures::ImageSource source{flags.store, words[0]};
   const bool prints_archive = verb == "export" && IsStandardOutput(words[1]);
-  const auto made = verb == "export" ? ExportImage(source, flags.name, words[1])
-                                     : PushImage(source, {words[1], flags.login, flags.ca_file, flags.host_folders});
+  const auto made = verb == "export"
+                        ? fixtures::ExportImage(source, flags.name, words[1])
+                        : fixtures::PushImage(source, {words[1], flags.login, flags.ca_file, flags.host_folders});
   if (made.ok() && !prints_archive) std::printf("%s\n", made->c_str());
   return made.status();
 }
@@ -264,7 +265,7 @@ int RunImage(int argc, char** argv) {
   words.erase(words.begin());
   if (verb == "push" || (verb == "pull" && !given.docker_config.empty())) {
     // Programs that keep passwords know the user under his own number alone.
-    auto login = RegistryLogin(words.back(), given.docker_config);
+    auto login = fixtures::RegistryLogin(words.back(), given.docker_config);
     if (!login.ok()) return Complain("image", login.status().message(), kUsage);
     given.login = std::move(*login);
   }

@@ -125,7 +125,7 @@ std::string CommandMeantBy(std::string_view word, const std::vector<std::string>
   for (const CommandRow& command : CommandTable()) {
     if (!command.internal && LastWordOf(command) == word) return command.name;
   }
-  return ClosestName(word, names);
+  return fixtures::ClosestName(word, names);
 }
 
 }  // namespace
@@ -170,7 +170,7 @@ std::string UnknownCommand(std::string_view parent, std::string_view word) {
   for (const CommandRow* command : CommandsBelow(parent)) names.push_back(LastWordOf(*command));
   const std::string advice = parent.empty() ? "; see kubeproof --help" : "; expected one of " + Join(names, ", ");
   if (word.empty() || word.starts_with('-')) return "missing command" + advice;
-  const std::string meant = parent.empty() ? CommandMeantBy(word, names) : ClosestName(word, names);
+  const std::string meant = parent.empty() ? CommandMeantBy(word, names) : fixtures::ClosestName(word, names);
   return "unknown command " + Quote(word) + (meant.empty() ? advice : "; did you mean " + Quote(meant) + "?");
 }
 

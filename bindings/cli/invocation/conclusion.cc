@@ -23,8 +23,9 @@ WallTime WallClock() { return runtime::posix::PosixEnv({.name = "kubeproof"}).Wa
 Result<std::string> WriteFiles(const reports::RunRecord& run, const Conclusion& conclusion) {
   if (conclusion.directory.empty() && conclusion.otherwise == DefaultDirectory::kNone) return std::string();
   const bool is_latest = conclusion.otherwise == DefaultDirectory::kLatest;
-  Result<std::string> directory = MakeRunFolder(conclusion.directory, run.started, is_latest ? kLatest : "");
-  const Status written = directory.ok() ? WriteRun(*directory, run, conclusion.own) : directory.status();
+  Result<std::string> directory =
+      reports::MakeRunFolder(conclusion.directory, run.started, is_latest ? reports::kLatest : "");
+  const Status written = directory.ok() ? reports::WriteRun(*directory, run, conclusion.own) : directory.status();
   if (!written.ok()) return written;
   return directory;
 }
@@ -35,7 +36,7 @@ reports::RunRecord BeginRun(const std::vector<std::string>& arguments) {
   return {.tool = "kubeproof " + std::string(Version()),
           .started = WallClock(),
           .mutant = ActiveMutant(),
-          .command = "kubeproof " + reports::ShellLine(PublicArguments(arguments))};
+          .command = "kubeproof " + reports::ShellLine(fixtures::PublicArguments(arguments))};
 }
 
 int Conclude(std::string_view command, reports::RunRecord run, const Conclusion& conclusion) {

@@ -19,15 +19,15 @@ namespace kp::cli {
 reports::RunRecord BeginRun(const std::vector<std::string>& arguments);
 
 enum class DefaultDirectory {
-  kNone,    // files are written only to a directory that the user names
-  kNew,     // runs/TIME; runs/latest stays as it is
-  kLatest,  // runs/TIME, which runs/latest then points to
+  kNone,             // files are written only to a directory that the user names
+  kNew,              // runs/TIME; runs/latest stays as it is
+  reports::kLatest,  // runs/TIME, which runs/latest then points to
 };
 
 struct Conclusion {
   std::string directory;  // as given by --out, or ""
   DefaultDirectory otherwise = DefaultDirectory::kNew;
-  OwnFiles own;
+  reports::OwnFiles own;
   bool on_stderr = false;  // for commands whose standard output is machine-readable
   bool is_last = true;     // false for a part, such as one of several experiments
 };

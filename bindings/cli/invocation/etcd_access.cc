@@ -15,7 +15,7 @@ Status Invalid(const std::string& flag, const std::string& what) {
 
 Status ReadInto(const std::string& flag, const std::string& path, std::string* text) {
   if (path.empty()) return {};
-  Result<std::string> content = api::PemText(ReadFile(path), path);
+  Result<std::string> content = api::PemText(fixtures::ReadFile(path), path);
   if (!content.ok()) return Invalid(flag, content.error().message());
   *text = std::move(*content);
   return {};

@@ -200,7 +200,7 @@ Status Flags::UnknownFlag(std::string_view typed, const std::string& name) const
   const CommandRow* command = command_.empty() ? nullptr : FindCommand(command_);
   if (command != nullptr && command->hints.contains(name))
     return {Code::kInvalidArgument, message + "; " + command->hints.at(name)};
-  const std::string closest = ClosestName(name, spellings);
+  const std::string closest = fixtures::ClosestName(name, spellings);
   return {Code::kInvalidArgument, closest.empty() ? message : message + "; did you mean " + WithDashes(closest) + "?"};
 }
 

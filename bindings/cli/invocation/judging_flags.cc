@@ -91,9 +91,9 @@ Status ApplyFlags(TakenFlags& taken, Judging& judging) {
   if (!judging.format.empty() && judging.format != "json" && judging.format != "sarif")
     return BadFlag("-o: expected text, json or sarif, got " + Quote(judging.format));
   const bool is_dry_run = taken.own.contains("dry-run") && ParseBool(taken.own["dry-run"]).value_or(true);
-  OnMissingRelease(is_dry_run ? MissingRelease::kAssume : MissingRelease::kInstall);
+  fixtures::OnMissingRelease(is_dry_run ? fixtures::MissingRelease::kAssume : fixtures::MissingRelease::kInstall);
   if (const std::string path = taken.shared["baseline"]; !path.empty()) {
-    auto earlier = ReadBaselineRun(path, taken.own["out"]);
+    auto earlier = reports::ReadBaselineRun(path, taken.own["out"]);
     if (!earlier.ok()) return earlier.status();
     judging.lacks_baseline = !*earlier;
     if (*earlier) judging.baseline = reports::BaselineEntries(reports::FindingsOf(**earlier));
@@ -154,7 +154,7 @@ reports::TerminalStyle StyleOf(int descriptor) {
 reports::Acceptance& AcceptedFindings() { return OfThisProcess().acceptance; }
 
 Status LoadAcceptedFindings(const std::string& path, bool allows_patterns) {
-  const Result<std::string> text = ReadText(path);
+  const Result<std::string> text = fixtures::ReadText(path);
   if (!text.ok()) return BadFlag("--accept: " + text.status().message());
   const WallTime now = runtime::posix::PosixEnv({.name = "kubeproof"}).Wall();
   auto acceptance = reports::Acceptance::Parse(*text, {.now = now, .allows_patterns = allows_patterns});
@@ -177,11 +177,11 @@ std::string SarifOf(const reports::RunRecord& run) {
   // A failure must never look like a clean scan.
   if (verdict.failed() && std::ranges::none_of(findings, &reports::Finding::fails))
     findings.push_back({.rule = "failed", .message = verdict.reasons().front()});
-  const std::string here = Absolute(".");
-  return Redacted(reports::RenderSarif(findings, {.version = std::string(Version()),
-                                                  .root = here,
-                                                  .directory = here,
-                                                  .is_complete = verdict.passed() || verdict.failed()}));
+  const std::string here = fixtures::Absolute(".");
+  return fixtures::Redacted(reports::RenderSarif(findings, {.version = std::string(Version()),
+                                                            .root = here,
+                                                            .directory = here,
+                                                            .is_complete = verdict.passed() || verdict.failed()}));
 }
 
 bool IsJsonWanted() { return OfThisProcess().format == "json" || OfThisProcess().has_own_json; }
@@ -208,7 +208,7 @@ bool PrintIfJsonIsWanted(const std::string& json) {
 void KeepForOutput(const reports::RunRecord& run, const std::string& own_fields) {
   Judging& judging = OfThisProcess();
   judging.has_concluded = true;
-  if (judging.format == "json") judging.output = Redacted(reports::RenderJson(run, own_fields));
+  if (judging.format == "json") judging.output = fixtures::Redacted(reports::RenderJson(run, own_fields));
   if (judging.format == "sarif") judging.output = SarifOf(run);
 }
 

@@ -18,7 +18,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path kLatestLink = fs::path("runs") / kLatest;
+const fs::path kLatestLink = fs::path("runs") / reports::kLatest;
 
 struct CommandLine {
   std::map<std::string, std::string> flags;  // values by the names of their rows
@@ -54,7 +54,7 @@ bool JudgesNothing(const CommandRow& command, const CommandLine& line) {
 }
 
 // Returns nothing for a command that writes files only with --out.
-std::optional<DirectoryChoice> DefaultOf(const CommandRow& command, const CommandLine& line) {
+std::optional<reports::DirectoryChoice> DefaultOf(const CommandRow& command, const CommandLine& line) {
   const std::string& name = command.name;
   const auto is_one_of = [&](std::initializer_list<std::string_view> names) {
     return std::ranges::contains(names, name);
@@ -67,10 +67,10 @@ std::optional<DirectoryChoice> DefaultOf(const CommandRow& command, const Comman
   // An audit of the working directory must not add runs/ to it.
   if (std::error_code error; name.ends_with("audit") && !fs::is_symlink(kLatestLink, error)) return std::nullopt;
   if (is_one_of({"conform", "chaos run", "audit", "chaos audit", "upgrade", "history record"}))
-    return DirectoryChoice{.latest = kLatest};
-  if (is_replay) return DirectoryChoice();
-  if (is_one_of({"hunt operator", "hunt store", "hunt etcd"})) return DirectoryChoice{.reused = "runs/hunt"};
-  return DirectoryChoice{.reused = name == "hunt kubernetes" ? "runs/hunt-kubernetes" : ""};
+    return reports::DirectoryChoice{.latest = reports::kLatest};
+  if (is_replay) return reports::DirectoryChoice();
+  if (is_one_of({"hunt operator", "hunt store", "hunt etcd"})) return reports::DirectoryChoice{.reused = "runs/hunt"};
+  return reports::DirectoryChoice{.reused = name == "hunt kubernetes" ? "runs/hunt-kubernetes" : ""};
 }
 
 // The arguments that stand for a whole run.
@@ -85,7 +85,7 @@ std::vector<std::string> RunsReadBy(const CommandRow& command, const CommandLine
 }
 
 // Whether the report without a verdict, or the link to it, would take the place of an input.
-bool IsInput(const DirectoryChoice& choice, const CommandRow& command, const CommandLine& line) {
+bool IsInput(const reports::DirectoryChoice& choice, const CommandRow& command, const CommandLine& line) {
   const std::vector<std::string> runs = RunsReadBy(command, line);
   std::vector<std::string> inputs = line.operands;
   inputs.append_range(runs);
@@ -101,15 +101,15 @@ bool IsInput(const DirectoryChoice& choice, const CommandRow& command, const Com
   }
   if (!choice.reused.empty()) {
     const fs::path baseline = fs::relative(line.ValueOf("baseline"), error);
-    return IsAlternativeOf(choice.reused, baseline.string()) ||
-           IsAlternativeOf(choice.reused, baseline.parent_path().string());
+    return reports::IsAlternativeOf(choice.reused, baseline.string()) ||
+           reports::IsAlternativeOf(choice.reused, baseline.parent_path().string());
   }
   if (choice.named.empty()) return false;
   const fs::path directory = choice.named;
   for (const std::string& run : runs) inputs.push_back(run.empty() ? "" : run + "/results.json");
   return std::ranges::any_of(inputs,
                              [&](const std::string& input) {
-                               return std::ranges::any_of(kReportFiles, [&](const char* file) {
+                               return std::ranges::any_of(reports::kReportFiles, [&](const char* file) {
                                  return fs::equivalent(input, directory / file, error);
                                });
                              }) ||
@@ -121,17 +121,17 @@ bool IsInput(const DirectoryChoice& choice, const CommandRow& command, const Com
 int RunInOwnDirectory(const CommandRow& command, const std::vector<std::string>& words,
                       const std::function<int()>& run) {
   const CommandLine line = Scan(command, words);
-  std::optional<DirectoryChoice> choice =
-      line.ValueOf("out").empty() ? DefaultOf(command, line) : DirectoryChoice{.named = line.ValueOf("out")};
+  std::optional<reports::DirectoryChoice> choice =
+      line.ValueOf("out").empty() ? DefaultOf(command, line) : reports::DirectoryChoice{.named = line.ValueOf("out")};
   if (!choice || JudgesNothing(command, line)) return run();
   choice->is_input = IsInput(*choice, command, line);
-  if (Status taken = TakeDirectory(*choice, BeginRun({})); !taken.ok())
+  if (Status taken = reports::TakeDirectory(*choice, BeginRun({})); !taken.ok())
     return Complain(command.name, taken.message(), kEnvironment);
   const int code = run();
-  if (code == kNothingToJudge || (code == kUsage && !HasEarlierRun())) {
-    AbandonDirectory();
+  if (code == kNothingToJudge || (code == kUsage && !reports::HasEarlierRun())) {
+    reports::AbandonDirectory();
   } else {
-    LeaveDirectory("it exited with the code " + std::to_string(code) + ", and its output says why");
+    reports::LeaveDirectory("it exited with the code " + std::to_string(code) + ", and its output says why");
   }
   return code;
 }

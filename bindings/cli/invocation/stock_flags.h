@@ -9,7 +9,7 @@
 
 namespace kp::cli {
 
-struct StockFlags : StockRequest {
+struct StockFlags : fixtures::StockRequest {
   // --kubernetes, --stock and --feature-gates.
   void AddTo(Flags& flags);
   // Sets `components`. The error is one of usage. `real_containers`: the command was asked for them, so kubelet and

@@ -49,7 +49,7 @@ Status CannotWrite(const fs::path& folder, const std::error_code& error) {
 // Whole at any moment: others may be reading it.
 Status Replace(const std::string& path, const std::string& content) {
   const std::string fresh = path + "." + std::to_string(getpid());
-  if (Status written = WriteFile(fresh, content); !written.ok()) return written;
+  if (Status written = fixtures::WriteFile(fresh, content); !written.ok()) return written;
   std::error_code error;
   fs::rename(fresh, path, error);
   return error ? Status(Code::kPermissionDenied, path + ": " + error.message()) : Status::Ok();
@@ -62,10 +62,10 @@ Result<std::string> PackageFolder() {
   Sha256Stream digest;
   for (const auto& [path, content] : files) digest.Add(path + '\0' + content + '\0');
   const fs::path folder =
-      fs::path(UserImageFolder()).parent_path() / "python" / HexEncode(digest.Finish()).substr(0, 16);
+      fs::path(fixtures::UserImageFolder()).parent_path() / "python" / HexEncode(digest.Finish()).substr(0, 16);
   for (const auto& [path, content] : files) {
     const fs::path file = folder / path;
-    if (const auto present = ReadFile(file); present.ok() && *present == content) continue;
+    if (const auto present = fixtures::ReadFile(file); present.ok() && *present == content) continue;
     std::error_code error;
     fs::create_directories(file.parent_path(), error);
     if (error) return CannotWrite(file.parent_path(), error);

@@ -43,13 +43,13 @@ sys.exit(module.main(data))
 
 Json InputOf(const reports::RunRecord& run) {
   const conformance::Ledger& ledger = conformance::Ledger::Builtin();
-  const StatementResults results(run, ledger, conformance::Citations::Builtin());
+  const conformance::StatementResults results(run, ledger, conformance::Citations::Builtin());
   Json input = {{"server", run.server}, {"command", run.command}, {"mutant", run.mutant}};
   conformance::NameSet pages;
   for (const auto& [page, statements] : ledger.pages()) {
     pages.insert(page);
     for (const conformance::Statement& statement : statements) {
-      const StatementResults::Result result = results.Of(statement);
+      const conformance::StatementResults::Result result = results.Of(statement);
       input["statements"][std::string(statement.id)] = {NameOf(result.standing), result.behaviour};
     }
   }
@@ -97,7 +97,7 @@ int RunPages(int argc, char** argv) {
   if (paths.size() != 1) return Complain(kName, "expected the directory of one run, such as runs/latest", kUsage);
   if (documentation.empty() && openapi.empty())
     return Complain(kName, "give --documentation, --openapi or both", kUsage);
-  const Result<reports::RunRecord> run = ReadRun(paths[0]);
+  const Result<reports::RunRecord> run = reports::ReadRun(paths[0]);
   if (!run.ok()) return Complain(kName, run.status().message(), kUsage);
   const auto has_statements = [](const reports::TestResult& result) {
     return !result.statements.empty() || !result.failed_statements.empty();
@@ -109,7 +109,7 @@ int RunPages(int argc, char** argv) {
   input["documentation"] = documentation;
   input["openapi"] = openapi;
   input["out"] = out.empty() ? (directory / "pages").string() : out;
-  input["report"] = Absolute(directory / "report.html");
+  input["report"] = fixtures::Absolute(directory / "report.html");
   return WritePages(input);
 }
 

@@ -77,7 +77,7 @@ int RunReplay(int argc, char** argv) {
   }
   if (flags.Given("out")) return Complain(kReplay, "--out needs an operator's command after --", kUsage);
   if (paths.size() != 1) return Complain(kReplay, "expected the directory of one run, such as runs/latest", kUsage);
-  const Result<reports::RunRecord> run = ReadRun(paths[0]);
+  const Result<reports::RunRecord> run = reports::ReadRun(paths[0]);
   if (!run.ok()) return Complain(kReplay, run.status().message(), kUsage);
   const reports::Findings findings = Replayable(*run, only);
   if (findings.empty()) {

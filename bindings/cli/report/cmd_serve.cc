@@ -21,15 +21,15 @@ int RunServe(int argc, char** argv) {
   process.AddTo(flags);
   flags.Text("address", &address);
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("report serve", status.message(), kUsage);
-  Result<RunList> runs = RunList::Open(folder);
+  Result<reports::RunList> runs = reports::RunList::Open(folder);
   if (!runs.ok()) return Complain("report serve", runs.status().message(), kUsage);
 
   runtime::posix::PosixEnv env(PosixOptionsOf(process));
   env.HandleSignals([&](int) { env.Stop(0); });
-  RunBrowser browser(env, *runs, folder);
-  const bool local = IsLocalHost(address);
+  reports::RunBrowser browser(env, *runs, folder);
+  const bool local = reports::IsLocalHost(address);
   auto server = transport::HttpServer::Create(env, {}, [&](const auto& request, const auto& responder) {
-    if (local && !IsLocalHost(request.headers.Get("host"))) {
+    if (local && !reports::IsLocalHost(request.headers.Get("host"))) {
       return responder->Send(421, {{"content-type", "text/plain"}},
                              "this server only answers requests for localhost\n");
     }

@@ -65,9 +65,9 @@ reports::TestResult Compared(const reports::TestResult& before, const reports::T
 // Both are directories of runs, or their results.json.
 int CompareRuns(const std::string& before, const std::string& now, const std::vector<std::string>& arguments,
                 const std::string& output) {
-  const auto old_run = ReadRun(before);
+  const auto old_run = reports::ReadRun(before);
   if (!old_run.ok()) return Complain(kCompare, old_run.status().message(), kUsage);
-  const auto new_run = ReadRun(now);
+  const auto new_run = reports::ReadRun(now);
   if (!new_run.ok()) return Complain(kCompare, new_run.status().message(), kUsage);
   reports::RunRecord run = BeginRun(arguments);
   run.backends = new_run->backends;

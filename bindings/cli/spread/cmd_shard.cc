@@ -61,7 +61,7 @@ Result<ShardFlags> ParseShardFlags(int argc, char** argv) {
   return parsed;
 }
 
-std::string FailureOf(const ShardFlags& flags, const ProcessEnd& end) {
+std::string FailureOf(const ShardFlags& flags, const fixtures::ProcessEnd& end) {
   if (end.signal == "SIGKILL") return "the command was killed, probably for lack of memory; raise --pod-memory";
   if (!end.signal.empty()) return "the command crashed with " + end.signal;
   // A shard of an operator's hunt may have no trial. The evidence of all shards is judged together.
@@ -69,14 +69,14 @@ std::string FailureOf(const ShardFlags& flags, const ProcessEnd& end) {
   return end.code == kPass || end.code == kFailures ? "" : spread::FailureOfExitCode(end.code);
 }
 
-spread::Delivery DeliveryOf(const ShardFlags& flags, const ProcessEnd& end, const std::string& directory) {
+spread::Delivery DeliveryOf(const ShardFlags& flags, const fixtures::ProcessEnd& end, const std::string& directory) {
   spread::Delivery delivery{flags.seeds, FailureOf(flags, end), {}};
   std::error_code error;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(directory, error)) {
     const std::string path = entry.path().lexically_relative(directory).string();
     // These are generated from results.json.
     if (!entry.is_regular_file(error) || path == "report.html" || path == "junit.xml" || path == "summary.md") continue;
-    const Result<std::string> body = ReadFile(entry.path().string());
+    const Result<std::string> body = fixtures::ReadFile(entry.path().string());
     if (!body.ok()) return {flags.seeds, body.status().message(), {}};
     const bool is_too_long = path == "operator.log" && body->size() > kLongestOperatorLog;
     delivery.files[path] = body->substr(is_too_long ? body->size() - kLongestOperatorLog : 0);
@@ -114,7 +114,7 @@ int RunShard(int argc, char** argv) {
   if (separator + 1 >= argv + argc) return Complain("shard", "missing the command after --", kUsage);
   if (!flags->digest.empty()) {
     // The allocator would keep the copy of the binary, which is a quarter of a pod's default memory.
-    const ProcessEnd checked = InOwnProcess([&] { return CheckBuild(flags->digest); });
+    const fixtures::ProcessEnd checked = fixtures::InOwnProcess([&] { return CheckBuild(flags->digest); });
     if (!checked.signal.empty()) return Complain("shard", FailureOf(*flags, checked), kEnvironment);
     if (checked.code != kPass) return checked.code;
   }
@@ -125,7 +125,7 @@ int RunShard(int argc, char** argv) {
   if (!directory.ok()) return Complain("shard", directory.status().message(), kEnvironment);
   // A container runtime reads the two streams separately, and may put late lines of one into the other.
   dup2(STDOUT_FILENO, STDERR_FILENO);
-  const ProcessEnd end = InInterruptibleProcess([&] {
+  const fixtures::ProcessEnd end = fixtures::InInterruptibleProcess([&] {
     return RunCommand(*flags, {separator + 1, argv + argc}, *directory);
   });
   const spread::Delivery delivery = DeliveryOf(*flags, end, *directory);

@@ -49,7 +49,7 @@ std::string PathOfProgram(const std::string& word) {
 // Returns the program's path below the layer's directory. That has its digest, so the inputs' digest covers it.
 Result<std::string> AddProgram(const std::vector<std::string>& command, containers::TarWriter& layer) {
   const std::string& word = command.front();
-  const Result<std::string> program = ReadFile(PathOfProgram(word));
+  const Result<std::string> program = fixtures::ReadFile(PathOfProgram(word));
   if (!program.ok()) return Status(Code::kInvalidArgument, program.status().message());
   if (const std::string why = spread::WhyNotSelfContained(*program); !why.empty()) {
     return Status(Code::kInvalidArgument,
@@ -91,7 +91,7 @@ Status ReadLayer(const std::string& directory, const std::string& api_server, Hu
   if (std::exchange(wanted.hunt.hunted.is_confined, false)) {
     if (Status isolated = CheckIsIsolated(api_server); !isolated.ok()) return isolated;
   }
-  const Result<std::string> text = ReadFile(directory + kInputsFile);
+  const Result<std::string> text = fixtures::ReadFile(directory + kInputsFile);
   const WallTime now = runtime::posix::PosixEnv({.name = "shard"}).Wall();
   Result<operators::OperatorHunt> hunt =
       text.ok() ? spread::WithOperatorInputs(wanted.hunt, *text, now) : text.status();
@@ -105,8 +105,8 @@ Status ReadLayer(const std::string& directory, const std::string& api_server, Hu
 
 // Returns "" outside of a pod.
 std::string OuterApiServer() {
-  const std::string host = Variable("KUBERNETES_SERVICE_HOST");
-  const std::string port = Variable("KUBERNETES_SERVICE_PORT");
+  const std::string host = fixtures::Variable("KUBERNETES_SERVICE_HOST");
+  const std::string port = fixtures::Variable("KUBERNETES_SERVICE_PORT");
   return host.empty() || port.empty() ? "" : (host.contains(':') ? "[" + host + "]" : host) + ":" + port;
 }
 
@@ -133,7 +133,7 @@ Result<OperatorLayer> LayerFor(const HuntOperatorFlags& wanted) {
     release->command.front() = *path;
   }
   const auto text_of = [](const std::string& path) {
-    return path.empty() ? Result<std::string>(std::string()) : ReadText(path);
+    return path.empty() ? Result<std::string>(std::string()) : fixtures::ReadText(path);
   };
   const Result<std::string> answers = text_of(wanted.answers);
   const Result<std::string> accept = text_of(wanted.accept);
@@ -144,7 +144,7 @@ Result<OperatorLayer> LayerFor(const HuntOperatorFlags& wanted) {
 }
 
 bool HasOperatorLayer(const std::string& directory, const std::string& digest) {
-  const Result<std::string> inputs = ReadFile(directory + kInputsFile);
+  const Result<std::string> inputs = fixtures::ReadFile(directory + kInputsFile);
   return inputs.ok() && HexEncode(Sha256(*inputs)) == digest;
 }
 

@@ -74,7 +74,8 @@ spread::Delivery WithOwnReplays(spread::Delivery delivery, const HuntOperatorFla
   if (!ledger.ok()) return delivery;  // the merge reports it
   for (search::Counterexample& found : ledger->findings) {
     if (const auto words = reports::ReplayWords(found.replay))
-      found.replay = reports::ShellLine(WithOwnPlaceholders(*words, PublicArguments(hunt.arguments)));
+      found.replay =
+          reports::ShellLine(fixtures::WithOwnPlaceholders(*words, fixtures::PublicArguments(hunt.arguments)));
   }
   delivery.files[spread::kLedgerFile] = search::ToJson(*ledger);
   return delivery;
@@ -99,7 +100,7 @@ Result<HuntOperatorFlags> ReadSpreadOperatorHunt(const SpreadFlags& wanted) {
 }
 
 int ReportSpreadOperatorHunt(const HuntOperatorFlags& hunt, const SpreadFlags& wanted, const SpreadResult& result) {
-  const Status kept = SetAsideEarlierSearch(wanted.out, "", /*resumes=*/false);
+  const Status kept = reports::SetAsideEarlierSearch(wanted.out, "", /*resumes=*/false);
   const Result<search::RunDirectory> directory = kept.ok() ? search::RunDirectory::Open(wanted.out) : kept;
   if (!directory.ok()) return Complain(kSpreadOperator, directory.status().message(), kEnvironment);
   Status written = WriteShardOutput(wanted.out, result.end.shards);

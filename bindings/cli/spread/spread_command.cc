@@ -35,7 +35,7 @@ Result<int> CheckCommand(std::string_view command, const SpreadFlags& wanted) {
   std::vector<std::string> words = WithSeeds(wanted.command, {wanted.seeds.last(), 1});
   words.insert(words.begin(), "/proc/self/exe");
   words.emplace_back("--list");
-  const Result<std::string> list = OutputOf(words, {});
+  const Result<std::string> list = fixtures::OutputOf(words, {});
   if (!list.ok()) return list.status();
   if (command == kSpreadHunt) return kMostRoundsPerShard;
   const int behaviours = static_cast<int>(std::ranges::count(*list, '\n'));
@@ -52,7 +52,7 @@ Status CheckWritable(const std::string& directory) {
 
 Result<spread::PodImage> ChoosePodImage(const SpreadFlags& wanted) {
   spread::PodImage image{.name = wanted.image.name, .pull_secret = wanted.pull_secret};
-  const auto ground = ReachCluster(wanted.ground);
+  const auto ground = chaos::ReachCluster(wanted.ground);
   if (!ground.ok()) return Status(Code::kUnavailable, "--on: " + ground.status().message());
   if (!wanted.image.build) return image;
   const Result<std::string> digest = OwnBinaryDigest();
@@ -76,7 +76,7 @@ Result<spread::PodImage> ChoosePodImage(const SpreadFlags& wanted) {
 
 int RunOnCluster(std::string_view command, const SpreadFlags& wanted, const spread::Campaign& campaign,
                  const Report& report) {
-  const auto ground = ReachCluster(wanted.ground);
+  const auto ground = chaos::ReachCluster(wanted.ground);
   if (!ground.ok()) return Complain(command, "--on: " + ground.status().message(), kEnvironment);
   runtime::Env& env = ground->cluster->env();
   SpreadResult result{.command_line = wanted.typed, .started = env.Wall()};
@@ -115,8 +115,8 @@ int DeliverAndRun(std::string_view command, const SpreadFlags& wanted, std::opti
   const int delivered = UnlessInterrupted(command, delivers ? DeliverImage(command, wanted.image) : kNothingToJudge);
   if (delivered != kNothingToJudge) return delivered;
   return RunOnCluster(command, wanted,
-                      {wanted.command, wanted.seeds, wanted.shards, wanted.parallel, NamespaceOf(wanted.ground), *image,
-                       wanted.memory, std::move(hunted)},
+                      {wanted.command, wanted.seeds, wanted.shards, wanted.parallel, chaos::NamespaceOf(wanted.ground),
+                       *image, wanted.memory, std::move(hunted)},
                       report);
 }
 
@@ -124,7 +124,7 @@ int SpreadSeeds(std::string_view command, SpreadFlags wanted) {
   const Result<int> most_seeds = CheckCommand(command, wanted);
   if (!most_seeds.ok() && most_seeds.status().code() == Code::kUnavailable) return UnlessInterrupted(command, kUsage);
   if (!most_seeds.ok()) return Complain(command, most_seeds.status().message(), kEnvironment);
-  if (wanted.out.empty() && command == kSpreadHunt) wanted.out = OwnDirectory();
+  if (wanted.out.empty() && command == kSpreadHunt) wanted.out = reports::OwnDirectory();
   if (wanted.shards == 0) wanted.shards = spread::DefaultShardCount(wanted.seeds.count, wanted.parallel, *most_seeds);
   return DeliverAndRun(command, wanted, std::nullopt, command == kSpreadHunt ? ReportSpreadHunt : ReportSpreadRun);
 }
@@ -136,7 +136,7 @@ int SpreadOperatorHunt(SpreadFlags wanted) {
     const int code = layer.status().code() == Code::kUnavailable ? kEnvironment : kUsage;
     return UnlessInterrupted(kSpreadOperator, Complain(kSpreadOperator, layer.status().message(), code));
   }
-  wanted.out = hunt->out.empty() ? OwnDirectory() : hunt->out;
+  wanted.out = hunt->out.empty() ? reports::OwnDirectory() : hunt->out;
   wanted.image.layer = std::move(layer->archive);
   const auto& shipped = hunt->hunt.hunted.release.shipped;
   return DeliverAndRun(kSpreadOperator, wanted, spread::OperatorInImage{layer->digest, shipped ? shipped->ns() : ""},
@@ -148,7 +148,7 @@ int SpreadOperatorHunt(SpreadFlags wanted) {
 int RunSpread(std::string_view command, int argc, char** argv) {
   Result<SpreadFlags> wanted = ParseSpreadFlags(command, argc, argv);
   if (!wanted.ok()) return Complain(command, wanted.status().message(), kUsage);
-  wanted->typed = "kubeproof " + reports::ShellLine(PublicArguments({argv, argv + argc}));
+  wanted->typed = "kubeproof " + reports::ShellLine(fixtures::PublicArguments({argv, argv + argc}));
   containers::DeferInterruptions();
   return command == kSpreadOperator ? SpreadOperatorHunt(*wanted) : SpreadSeeds(command, *wanted);
 }

@@ -17,7 +17,7 @@ inline constexpr std::string_view kSpreadOperator = "hunt operator";
 
 struct SpreadFlags {
   std::vector<std::string> command;  // for the pods: the arguments of kubeproof, without the flags below
-  Ground ground;
+  chaos::Ground ground;
   spread::SeedRange seeds;  // for kSpreadOperator, the numbers of the shards
   int parallel = 4;
   int shards = 0;       // 0: the default

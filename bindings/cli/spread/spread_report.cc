@@ -24,7 +24,7 @@ void PrintGaps(const SpreadFlags& wanted, const std::vector<spread::Gap>& gaps) 
   for (const spread::Gap& gap : gaps) {
     std::printf("no verdict on %s: %s\n  again: kubeproof %s\n", gap.seeds.ToString().c_str(),
                 reports::Printable(gap.reason).c_str(),
-                reports::ShellLine(PublicArguments(WithSeeds(wanted.command, gap.seeds))).c_str());
+                reports::ShellLine(fixtures::PublicArguments(WithSeeds(wanted.command, gap.seeds))).c_str());
   }
 }
 
@@ -80,7 +80,7 @@ Status WriteShardOutput(const std::string& directory, const std::vector<spread::
   for (const spread::ShardLog& shard : shards) {
     if (!shard.log.empty()) text += "=== " + shard.name + "\n" + std::string(spread::OutputIn(shard.log)) + "\n";
   }
-  return WriteReportFile(directory + "/shards.log", text);
+  return reports::WriteReportFile(directory + "/shards.log", text);
 }
 
 int ReportSpreadRun(const SpreadFlags& wanted, const SpreadResult& result) {
@@ -88,11 +88,11 @@ int ReportSpreadRun(const SpreadFlags& wanted, const SpreadResult& result) {
   const auto gaps = spread::MergeShards(result.end.shards, [&](const auto& delivery) { return merged.Add(delivery); });
   reports::RunRecord run = merged.Finish(gaps);
   Describe(wanted, result, run);
-  const Result<std::string> directory = MakeRunFolder(wanted.out, run.started);
+  const Result<std::string> directory = reports::MakeRunFolder(wanted.out, run.started);
   Status written = directory.ok() ? WriteShardOutput(*directory, result.end.shards) : directory.status();
   if (!written.ok()) return Complain(kSpreadConform, written.message(), kEnvironment);
-  run.findings = ConformanceFindings(run);
-  std::printf("%s", ListObstacles(run).c_str());
+  run.findings = conformance::ConformanceFindings(run);
+  std::printf("%s", conformance::ListObstacles(run).c_str());
   PrintGaps(wanted, gaps);
   std::vector<std::string> counts;
   for (const auto& [outcome, count] : reports::CountOutcomes(run)) {
@@ -108,7 +108,7 @@ int ReportSpreadRun(const SpreadFlags& wanted, const SpreadResult& result) {
 int ReportSpreadHunt(const SpreadFlags& wanted, const SpreadResult& result) {
   spread::MergedHunt merged;
   const auto gaps = spread::MergeShards(result.end.shards, [&](const auto& delivery) { return merged.Add(delivery); });
-  Status written = SetAsideEarlierSearch(wanted.out, "", /*resumes=*/false);
+  Status written = reports::SetAsideEarlierSearch(wanted.out, "", /*resumes=*/false);
   if (written.ok()) written = WriteShardOutput(wanted.out, result.end.shards);
   reports::RunRecord run = RecordOf(merged, gaps);
   for (const spread::MergedHunt::Delivered& delivered : merged.findings()) {
@@ -117,7 +117,7 @@ int ReportSpreadHunt(const SpreadFlags& wanted, const SpreadResult& result) {
   hunt::Checkpoint checkpoint = merged.checkpoint();
   // --resume refuses other settings. It would continue after the number of rounds, and leave the gaps unplayed.
   if (!gaps.empty()) checkpoint.settings += " --on, in which some seeds have no verdict";
-  if (written.ok()) written = WriteReportFile(wanted.out + "/checkpoint.json", hunt::ToJson(checkpoint));
+  if (written.ok()) written = reports::WriteReportFile(wanted.out + "/checkpoint.json", hunt::ToJson(checkpoint));
   if (!written.ok()) return Complain(kSpreadHunt, written.message(), kEnvironment);
   PrintGaps(wanted, gaps);
   const hunt::Progress& progress = checkpoint.progress;

@@ -20,7 +20,7 @@ int RunRelay(int argc, char** argv) {
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("relay", status.message(), kUsage);
   TakeAllDescriptors();
   return RunComponent("relay", process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
-    auto client = ReadKubeconfig(env.disk(), kubeconfig);
+    auto client = fixtures::ReadKubeconfig(env.disk(), kubeconfig);
     if (!client.ok()) return client.status();
     options.client = std::move(*client);
     auto relay = fixtures::Relay::Create(env, options);

@@ -41,16 +41,16 @@ void ResetSignals() {
   signal(SIGPIPE, SIG_DFL);
 }
 
-Status SetUpNode(const StockNodeFlags& node, const std::vector<NodeCgroup>& cgroups) {
-  Status status = JoinNodeCgroups(cgroups);
+Status SetUpNode(const StockNodeFlags& node, const std::vector<fixtures::NodeCgroup>& cgroups) {
+  Status status = fixtures::JoinNodeCgroups(cgroups);
   if (status.ok()) status = JoinNamespace(containers::Fd(open(node.network.c_str(), O_RDONLY | O_CLOEXEC)), "net");
   if (!status.ok()) return status;
   if (unshare(CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWCGROUP) != 0 ||
       sethostname(node.name.data(), node.name.size()) != 0) {
     return containers::SystemError("create namespaces");
   }
-  status = EnterNodeRoot(node.cluster_directory, node.name);
-  if (status.ok()) status = MountNodeCgroups(cgroups);
+  status = fixtures::EnterNodeRoot(node.cluster_directory, node.name);
+  if (status.ok()) status = fixtures::MountNodeCgroups(cgroups);
   if (status.ok()) status = containers::WriteSetting("/proc/sys/net/ipv4/ip_forward", "1");
   if (!status.ok()) return status;
   // Volumes with mount propagation need it. The mounts have no peers outside of the node.
@@ -59,7 +59,7 @@ Status SetUpNode(const StockNodeFlags& node, const std::vector<NodeCgroup>& cgro
 }
 
 // The node's first process. All others end with it.
-[[noreturn]] void BeInit(const StockNodeFlags& node, const std::vector<NodeCgroup>& cgroups, int ready) {
+[[noreturn]] void BeInit(const StockNodeFlags& node, const std::vector<fixtures::NodeCgroup>& cgroups, int ready) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   signal(SIGCHLD, SIG_IGN);  // orphans leave no zombies
   if (Status status = SetUpNode(node, cgroups); !status.ok()) {
@@ -70,7 +70,7 @@ Status SetUpNode(const StockNodeFlags& node, const std::vector<NodeCgroup>& cgro
 }
 
 // Runs the node until standard input closes, which it does however the starter ends.
-Status OwnNode(const StockNodeFlags& node, const std::vector<NodeCgroup>& cgroups) {
+Status OwnNode(const StockNodeFlags& node, const std::vector<fixtures::NodeCgroup>& cgroups) {
   int ends[2];
   if (pipe2(ends, O_CLOEXEC) != 0 || unshare(CLONE_NEWPID) != 0) return containers::SystemError("create a namespace");
   const pid_t init = fork();
@@ -101,10 +101,11 @@ int StartStockNode(int argc, char** argv) {
   const auto mounts = containers::ReadFile("/proc/self/mountinfo");
   const auto own = containers::ReadFile("/proc/self/cgroup");
   if (!mounts.ok() || !own.ok()) return Complain(kStockNodeName, "/proc is not mounted", kEnvironment);
-  const auto cgroups = PlanNodeCgroups(*mounts, *own, "kubeproof-" + std::to_string(getpid()) + "-" + node.name);
-  Status status = CreateNodeCgroups(cgroups);
+  const auto cgroups =
+      fixtures::PlanNodeCgroups(*mounts, *own, "kubeproof-" + std::to_string(getpid()) + "-" + node.name);
+  Status status = fixtures::CreateNodeCgroups(cgroups);
   if (status.ok()) status = OwnNode(node, cgroups);
-  for (int i = 0; i < kCgroupRemovalAttempts && !RemoveNodeCgroups(cgroups); ++i) poll(nullptr, 0, 10);
+  for (int i = 0; i < kCgroupRemovalAttempts && !fixtures::RemoveNodeCgroups(cgroups); ++i) poll(nullptr, 0, 10);
   while (waitpid(-1, nullptr, 0) > 0) continue;
   return status.ok() ? kPass : Complain(kStockNodeName, status.message(), kEnvironment);
 }
@@ -119,7 +120,7 @@ Status EnterStockNode(const std::string& init, char** command) {
     spaces.emplace_back(name, open(("/proc/" + init + "/ns/" + name).c_str(), O_RDONLY | O_CLOEXEC));
   }
   for (const auto& [name, space] : spaces) {
-    Status status = name == "cgroup" ? JoinMountedCgroups() : Status::Ok();
+    Status status = name == "cgroup" ? fixtures::JoinMountedCgroups() : Status::Ok();
     if (status.ok()) status = JoinNamespace(space, name);
     if (!status.ok()) return status;
   }

@@ -17,10 +17,10 @@ Result<std::unique_ptr<ClusterReader>> ClusterReader::Open(const std::string& ku
   std::unique_ptr<ClusterReader> reader(new ClusterReader());
   reader->env_ = std::make_unique<runtime::posix::PosixEnv>(PosixOptionsOf({.name = "explain", .log_level = "error"}));
   runtime::Disk& disk = reader->env_->disk();
-  const Result<std::string> text = ReadUserKubeconfig(disk, kubeconfig);
+  const Result<std::string> text = fixtures::ReadUserKubeconfig(disk, kubeconfig);
   if (!text.ok()) return text.status();
   reader->ns_ = client::NamespaceOf(*text);
-  const auto options = client::ParseKubeconfig(*text, FilesOfUser(disk));
+  const auto options = client::ParseKubeconfig(*text, fixtures::FilesOfUser(disk));
   if (!options.ok()) return Status(Code::kUnavailable, options.status().message());
   auto client = client::KubeClient::Create(*reader->env_, *options);
   if (!client.ok()) return Status(Code::kUnavailable, client.status().message());

@@ -25,7 +25,7 @@ struct CelFlags {
 // Makes the content of the file a variable.
 Status Add(const std::string& name, const std::string& file, cel::Environment& environment, cel::Variables& variables) {
   if (file.empty()) return Status::Ok();
-  const Result<std::string> text = ReadText(file == "-" ? "/dev/stdin" : file);
+  const Result<std::string> text = fixtures::ReadText(file == "-" ? "/dev/stdin" : file);
   if (!text.ok()) return text.status();
   const Result<api::Value> object = api::ParseYamlFile(*text);
   if (!object.ok()) return Status(object.status().code(), file + ": " + object.status().message());

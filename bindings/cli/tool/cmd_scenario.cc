@@ -18,16 +18,16 @@ namespace kp::cli {
 namespace {
 
 int List() {
-  for (const auto& [name, scenario] : Scenarios()) {
+  for (const auto& [name, scenario] : fixtures::Scenarios()) {
     const std::string note = scenario.missing.empty() ? "" : " (not available: " + scenario.missing + ")";
     std::printf("%-16s %s%s\n", name.c_str(), scenario.about.c_str(), note.c_str());
   }
   return kNothingToJudge;
 }
 
-bool UsesBusybox(const Scenario& scenario) {
+bool UsesBusybox(const fixtures::Scenario& scenario) {
   for (const auto& [name, steps] : scenario.parts) {
-    for (const ScenarioStep& step : steps) {
+    for (const fixtures::ScenarioStep& step : steps) {
       if ((step.apply + step.run).find("busybox") != std::string::npos) return true;
     }
   }
@@ -35,10 +35,11 @@ bool UsesBusybox(const Scenario& scenario) {
 }
 
 // What can be played of what was asked for.
-Status Choose(const std::vector<std::string>& names, bool real_containers, std::vector<const Scenario*>& chosen) {
+Status Choose(const std::vector<std::string>& names, bool real_containers,
+              std::vector<const fixtures::Scenario*>& chosen) {
   for (const std::string& name : names) {
-    auto scenario = Scenarios().find(name);
-    if (scenario == Scenarios().end())
+    auto scenario = fixtures::Scenarios().find(name);
+    if (scenario == fixtures::Scenarios().end())
       return {Code::kInvalidArgument, "unknown scenario " + Quote(name) + "; --list prints all of them"};
     if (!scenario->second.missing.empty()) return {Code::kUnimplemented, name + ": " + scenario->second.missing};
     if (scenario->second.needs_real_containers && !real_containers)
@@ -50,7 +51,7 @@ Status Choose(const std::vector<std::string>& names, bool real_containers, std::
   return Status::Ok();
 }
 
-reports::TestResult ResultOf(const Scenario& scenario, const Status& played) {
+reports::TestResult ResultOf(const fixtures::Scenario& scenario, const Status& played) {
   reports::TestResult result{
       .id = "scenario/" + scenario.name, .backend = "process", .recipe = "kubeproof tool scenario " + scenario.name};
   reports::Claim claim("the problem shows its symptom, and the fix removes it");
@@ -64,7 +65,7 @@ int PlayAll(const std::vector<std::string>& names, reports::RunRecord run, const
   options.nodes = 2;
   options.traced = !containers::CanRunContainers().ok();
   options.real_containers = !options.traced || containers::CanTraceContainers().ok();
-  std::vector<const Scenario*> chosen;
+  std::vector<const fixtures::Scenario*> chosen;
   if (Status status = Choose(names, options.real_containers, chosen); !status.ok())
     return Complain("tool scenario", status.message(), status.code() == Code::kInvalidArgument ? kUsage : kEnvironment);
   const auto handle_signals = [&run](fixtures::Cluster& started) {
@@ -77,9 +78,9 @@ int PlayAll(const std::vector<std::string>& names, reports::RunRecord run, const
   auto cluster = fixtures::StartCluster<fixtures::ProcessCluster>(options, {.prepare = handle_signals});
   if (!cluster.ok() && run.aborted.empty()) return Complain("tool scenario", cluster.status().message(), kEnvironment);
   int recovered = 0;
-  for (const Scenario* scenario : chosen) {
+  for (const fixtures::Scenario* scenario : chosen) {
     if (!run.aborted.empty()) break;
-    const Status played = Play(*scenario, **cluster);
+    const Status played = fixtures::Play(*scenario, **cluster);
     if (!run.aborted.empty()) break;
     if (played.code() == Code::kUnavailable) return Complain("tool scenario", played.message(), kEnvironment);
     run.results.push_back(ResultOf(*scenario, played));

@@ -306,17 +306,17 @@ Status PassAuditFlags(UpOptions& up) {
                                    {"log-path", up.audit.log_path},
                                    {"webhook-config-file", up.audit.webhook_config}}) {
     if (path.empty()) continue;
-    up.cluster.apiserver_flags.push_back(std::string("--audit-") + flag + "=" + Absolute(path));
+    up.cluster.apiserver_flags.push_back(std::string("--audit-") + flag + "=" + fixtures::Absolute(path));
   }
   return {};
 }
 
 // Null without a folder. They are served when this returns, but for those that the API server has refused.
-Result<std::unique_ptr<WatchedDefinitions>> WatchDefinitions(fixtures::ProcessCluster& cluster,
-                                                             const std::string& folder) {
+Result<std::unique_ptr<fixtures::WatchedDefinitions>> WatchDefinitions(fixtures::ProcessCluster& cluster,
+                                                                       const std::string& folder) {
   constexpr Duration kPatience = 30s;
-  if (folder.empty()) return std::unique_ptr<WatchedDefinitions>();
-  auto watched = std::make_unique<WatchedDefinitions>(cluster.env(), cluster.client(), folder, Tell);
+  if (folder.empty()) return std::unique_ptr<fixtures::WatchedDefinitions>();
+  auto watched = std::make_unique<fixtures::WatchedDefinitions>(cluster.env(), cluster.client(), folder, Tell);
   if (cluster.Pump([&] { return watched->ready(); }, kPatience)) return watched;
   return Status(Code::kDeadlineExceeded, "--watch-crds: the API server does not answer");
 }
@@ -385,9 +385,9 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   if (!definitions.ok()) return ReportStartFailure(&env, definitions.status().message());
   const auto monitoring = MonitoringFolder::Fill(**cluster, up.monitoring);
   if (!monitoring.ok()) return ReportStartFailure(&env, "--monitoring: " + monitoring.status().message());
-  std::unique_ptr<TracedCluster> traced;
-  if (options.traced) traced = std::make_unique<TracedCluster>(**cluster, Tell);
-  const auto entry = KubeconfigEntry::Add(up.kubeconfig, (*cluster)->kubeconfig());
+  std::unique_ptr<fixtures::TracedCluster> traced;
+  if (options.traced) traced = std::make_unique<fixtures::TracedCluster>(**cluster, Tell);
+  const auto entry = fixtures::KubeconfigEntry::Add(up.kubeconfig, (*cluster)->kubeconfig());
   if (!entry.ok()) return ReportStartFailure(&env, "--kubeconfig: " + entry.status().message());
   ChaosControl chaos_control(**cluster, options, api);
   std::unique_ptr<fixtures::LineServer> control;
@@ -412,21 +412,21 @@ void CompleteOptions(UpOptions& up) {
   fixtures::ProcessClusterOptions& options = up.cluster;
   options.program = "/proc/self/exe";
   options.mutant = ActiveMutant();
-  options.image_stores = {UserImageFolder()};
+  options.image_stores = {fixtures::UserImageFolder()};
   options.breakable_store = !options.etcd.empty() || !up.store.control.empty();
-  options.data_dir = Absolute(options.data_dir);
+  options.data_dir = fixtures::Absolute(options.data_dir);
   options.on_end = TellOfEnd;
-  up.definitions = Absolute(up.definitions);
-  up.monitoring = Absolute(up.monitoring);
+  up.definitions = fixtures::Absolute(up.definitions);
+  up.monitoring = fixtures::Absolute(up.monitoring);
   options.metrics = !up.monitoring.empty();
   if (options.metrics) options.log_links = up.monitoring + "/containers";
-  options.node_rules = Absolute(options.node_rules);
-  options.scheduler_config = Absolute(options.scheduler_config);
-  options.registry_hosts = Absolute(options.registry_hosts);
-  if (!fixtures::IsBundledCni(options.cni)) options.cni = Absolute(options.cni);
-  for (std::string& folder : options.cni_plugins) folder = Absolute(folder);
+  options.node_rules = fixtures::Absolute(options.node_rules);
+  options.scheduler_config = fixtures::Absolute(options.scheduler_config);
+  options.registry_hosts = fixtures::Absolute(options.registry_hosts);
+  if (!fixtures::IsBundledCni(options.cni)) options.cni = fixtures::Absolute(options.cni);
+  for (std::string& folder : options.cni_plugins) folder = fixtures::Absolute(folder);
   options.plays_nodes = up.runtime == "simulated";
-  up.kubeconfig = Absolute(up.kubeconfig);
+  up.kubeconfig = fixtures::Absolute(up.kubeconfig);
 }
 
 }  // namespace
@@ -473,7 +473,7 @@ int RunUp(int argc, char** argv) {
   options.stock.feature_gates = up.feature_gates;
   options.stock_start_timeout = *budget;
   CompleteOptions(up);
-  const Status entry = KubeconfigEntry::Check(up.kubeconfig);
+  const Status entry = fixtures::KubeconfigEntry::Check(up.kubeconfig);
   if (!entry.ok()) return Complain("up", "--kubeconfig: " + entry.message(), kEnvironment);
   const auto run = [&](const std::string& outside, const Status& no_own_root) {
     Status chosen = ChooseRuntime(up.runtime, no_own_root, options);

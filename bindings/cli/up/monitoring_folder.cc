@@ -79,9 +79,9 @@ std::string WithPlaceholder(std::string text, std::string_view name, const std::
 }
 
 // Earlier releases did not record what they had written.
-void AdoptFilesOfEarlierRelease(runtime::Disk& disk, const std::string& directory, WrittenFiles& files) {
+void AdoptFilesOfEarlierRelease(runtime::Disk& disk, const std::string& directory, fixtures::WrittenFiles& files) {
   const Result<std::string> authority = disk.ReadAll(directory + "/ca.pem");
-  if (!files.empty() || !authority.ok() || !IsLocalAuthority(*authority)) return;
+  if (!files.empty() || !authority.ok() || !fixtures::IsLocalAuthority(*authority)) return;
   if (!disk.Exists(directory + "/prometheus-files.yml") || !disk.Exists(directory + "/targets/https.json")) return;
   for (const char* name : {"ca.pem", "token", "kubeconfig", "targets/https.json", "targets/http.json"})
     files.Adopt(name);
@@ -141,7 +141,7 @@ Status MonitoringFolder::WriteCredentials() {
                              Obj({{"spec", Obj({{"expirationSeconds", kYearInSeconds}})}}), {}, done);
   });
   if (!token.ok()) return token.status();
-  const auto admin = ReadKubeconfig(cluster_.env().disk(), cluster_.KubeconfigPath());
+  const auto admin = fixtures::ReadKubeconfig(cluster_.env().disk(), cluster_.KubeconfigPath());
   if (!admin.ok()) return admin.status();
   client::KubeClientOptions account;
   account.tls.mode = admin->tls.mode;

@@ -26,7 +26,7 @@ class MonitoringFolder {
 
   fixtures::ProcessCluster& cluster_;
   std::string path_;
-  WrittenFiles files_;
+  fixtures::WrittenFiles files_;
   client::Informer nodes_;
   runtime::Timer rewrite_;
 };

@@ -32,12 +32,12 @@ constexpr char kUpgradeName[] = "upgrade";
 Result<Value> WithManifests(Value objects, const std::vector<std::string>& paths) {
   std::vector<Value> added;
   for (const std::string& path : paths) {
-    const auto found = ObjectsBelow(path);
+    const auto found = fixtures::ObjectsBelow(path);
     if (!found.ok()) return found.status();
     if (found->empty()) return Status(Code::kNotFound, "--manifests: no objects in " + Quote(path));
     added.insert(added.end(), found->begin(), found->end());
   }
-  std::stable_partition(added.begin(), added.end(), IsPrerequisite);
+  std::stable_partition(added.begin(), added.end(), fixtures::IsPrerequisite);
   for (const Value& object : added) objects = objects.Append(object);
   return objects;
 }
@@ -45,7 +45,7 @@ Result<Value> WithManifests(Value objects, const std::vector<std::string>& paths
 Result<Experiment> NamedOrDefault(const UpgradeFlags& flags) {
   if (flags.experiment.empty())
     return Experiment::Parse(EmbeddedUpgrades().at(flags.trial.ground.foreign() ? 1 : 0).second);
-  const Result<ExperimentFile> file = ReadExperimentFile(flags.experiment);
+  const Result<chaos::ExperimentFile> file = chaos::ReadExperimentFile(flags.experiment);
   return file.ok() ? Result<Experiment>(file->experiment) : file.status();
 }
 
@@ -66,7 +66,7 @@ Result<Experiment> ExperimentFor(const UpgradeFlags& flags) {
 
 // The simulator, unless something of the user's has to reach the cluster.
 Status ChooseBackend(const Experiment& experiment, UpgradeFlags& flags) {
-  Ground& ground = flags.trial.ground;
+  chaos::Ground& ground = flags.trial.ground;
   const auto leaves_cluster = [](const chaos::Probe& probe) { return !probe.command.empty() || !probe.url.empty(); };
   const bool needs_processes = ground.for_commands || !experiment.programs.empty() ||
                                std::ranges::any_of(experiment.steady_state, leaves_cluster) ||
@@ -82,7 +82,7 @@ Status ChooseBackend(const Experiment& experiment, UpgradeFlags& flags) {
 }
 
 int ShowSteps(const Experiment& experiment, const UpgradeFlags& flags) {
-  const auto made = MakeCluster(experiment, flags.trial.ground, experiment.seed);
+  const auto made = chaos::MakeCluster(experiment, flags.trial.ground, experiment.seed);
   if (!made.ok()) return Complain(kUpgradeName, made.status().message(), kEnvironment);
   std::vector<std::string> lines;
   for (const chaos::UpgradeStep& step :
@@ -101,7 +101,8 @@ int ShowWatch(const Experiment& experiment, const UpgradeFlags& flags) {
   std::vector<std::string> checks = {"the version skew policy"};
   for (const chaos::Probe& probe : experiment.steady_state) checks.push_back(probe.name);
   for (const std::string& path : flags.manifests) checks.push_back("the objects in " + path + " stay valid");
-  if (!flags.upgrade.test.words.empty()) checks.push_back(Join(CommandWithoutValues(flags.upgrade.test.words), " "));
+  if (!flags.upgrade.test.words.empty())
+    checks.push_back(Join(fixtures::CommandWithoutValues(flags.upgrade.test.words), " "));
   return PrintDryRun("watch your cluster's upgrade for at most " + FormatDuration(flags.timeout) + ", and check",
                      checks);
 }
@@ -149,8 +150,8 @@ int RunUpgrade(int argc, char** argv) {
   }
   const Result<Experiment> experiment = ExperimentFor(*flags);
   if (!experiment.ok()) return Complain(kUpgradeName, experiment.status().message(), kUsage);
-  const Ground& ground = flags->trial.ground;
-  const Status able = ground.foreign() ? CheckContext(*experiment, ground) : ChooseBackend(*experiment, *flags);
+  const chaos::Ground& ground = flags->trial.ground;
+  const Status able = ground.foreign() ? chaos::CheckContext(*experiment, ground) : ChooseBackend(*experiment, *flags);
   if (!able.ok()) return Complain(kUpgradeName, able.message(), kUsage);
   if (flags->plan) return ground.foreign() ? ShowWatch(*experiment, *flags) : ShowSteps(*experiment, *flags);
   std::unique_ptr<fixtures::GuardedFolder> logs;

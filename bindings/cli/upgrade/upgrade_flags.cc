@@ -153,7 +153,7 @@ Status CheckUpgradeFlags(const UpgradeFlags& flags, const UpgradeTexts& texts) {
 }
 
 Status TakeStockTarget(const UpgradeTexts& texts, UpgradeFlags& flags) {
-  Ground& ground = flags.trial.ground;
+  chaos::Ground& ground = flags.trial.ground;
   if (ground.foreign() || ground.backend == "sim") return WrongFlags("--kubernetes works only with --backend process");
   if (texts.to.empty()) return WrongFlags("--kubernetes needs --to: the version or directory of the next release");
   ground.backend = "process";
@@ -168,7 +168,7 @@ Status FindStockReleases(UpgradeFlags& flags) {
   if (!ground.stock_flags.given()) return Status::Ok();
   const Result<fixtures::StockOptions> stock = ground.stock_flags.Resolve();
   if (!stock.ok()) return {Code::kUnavailable, stock.status().message()};
-  const Result<fixtures::StockRelease> next = FindStockRelease(flags.stock_target, stock->components);
+  const Result<fixtures::StockRelease> next = fixtures::FindStockRelease(flags.stock_target, stock->components);
   if (!next.ok()) return {Code::kUnavailable, "--to: " + next.status().message()};
   if (next->minor != stock->release.minor + 1) {
     return WrongFlags("--to: Kubernetes is upgraded by one minor release at a time, and " + next->version +

@@ -41,7 +41,7 @@ int RunStoreRestore(int argc, char** argv) {
   options.snapshot_file = argv[1];
   // The file is where Parse expects the command's name.
   if (Status status = flags.Parse(argc - 1, argv + 1); !status.ok()) return Complain(status.message(), kUsage);
-  options.server.wal_dir = Absolute(options.server.wal_dir);
+  options.server.wal_dir = fixtures::Absolute(options.server.wal_dir);
   const std::optional<int64_t> bump_number = ParseInt(bump);
   if (!bump_number || *bump_number < 0)
     return Complain("--bump-revision: expected a number, got " + Quote(bump), kUsage);

@@ -124,7 +124,7 @@ void StoreFlags::AddTo(Flags& flags) {
 
 Status StoreFlags::ReadConfigFile() {
   if (config_file_.empty()) return {};
-  const Result<std::string> text = ReadText(config_file_);
+  const Result<std::string> text = fixtures::ReadText(config_file_);
   if (!text.ok()) return Invalid("config-file", text.error().message());
   Result<std::vector<std::string>> arguments = FlagsOfStoreConfig(*text);
   if (!arguments.ok()) return Invalid("config-file", config_file_ + ": " + arguments.error().message());
@@ -291,8 +291,8 @@ Status StoreFlags::Complete(runtime::Env& env) {
   if (status.ok()) status = SetUsers();
   if (status.ok()) status = SetCluster();
   if (status.ok()) status = CheckTlsVersions();
-  options.wal_dir = Absolute(options.wal_dir);  // the data folder remembers it
-  if (options.wal_dir == Absolute(options.data_dir)) options.wal_dir.clear();
+  options.wal_dir = fixtures::Absolute(options.wal_dir);  // the data folder remembers it
+  if (options.wal_dir == fixtures::Absolute(options.data_dir)) options.wal_dir.clear();
   const bool client_tls =
       AnyHttps(options.listen_client_urls + options.listen_client_http_urls + options.listen_metrics_urls);
   const bool peer_tls = AnyHttps(options.listen_peer_urls + options.initial_cluster);

@@ -32,7 +32,7 @@ class StoreFlagsTest : public ::testing::Test {
     return status.message();
   }
   std::string ParseFile(const std::string& text, const std::vector<std::string>& more = {}) {
-    const TestFile file("store.yaml", text);
+    const fixtures::TestFile file("store.yaml", text);
     const std::string& path = file.path();
     std::vector<std::string> arguments{"--config-file=" + path};
     arguments.insert(arguments.end(), more.begin(), more.end());

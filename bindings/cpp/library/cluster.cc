@@ -65,7 +65,7 @@ Cluster::Cluster(const std::string& kubeconfig, const std::string& context) {
   // An empty path usually comes from a variable that is not set, and must not select another cluster.
   if (kubeconfig.empty()) throw Error("Connect needs the path of a kubeconfig");
   const auto login =
-      std::make_shared<kp::cli::KubeconfigLogin>(Must(kp::cli::KubeconfigLogin::Read(kubeconfig, context)));
+      std::make_shared<kp::fixtures::KubeconfigLogin>(Must(kp::fixtures::KubeconfigLogin::Read(kubeconfig, context)));
   const auto renew = [login] {
     login->Refused();
     return login->LogIn();
@@ -100,12 +100,12 @@ void Cluster::State::NoteObject(const Ref& ref) {
 }
 
 void Cluster::State::Apply(std::string_view yaml, const std::string& source) {
-  kp::Result<std::vector<api::Value>> objects = kp::cli::ObjectsIn(yaml);
+  kp::Result<std::vector<api::Value>> objects = kp::fixtures::ObjectsIn(yaml);
   if (!objects.ok()) throw Error(source + ": " + objects.status().message());
   if (objects->empty()) throw Error(source + " has no objects");
-  std::stable_partition(objects->begin(), objects->end(), kp::cli::IsPrerequisite);
+  std::stable_partition(objects->begin(), objects->end(), kp::fixtures::IsPrerequisite);
   for (const api::Value& written : *objects) {
-    const api::Value object = kp::cli::WithoutServerFields(written);
+    const api::Value object = kp::fixtures::WithoutServerFields(written);
     const auto applied = applier.Apply(Resolve(RefOf(object)), object, {.field_validation = "Strict"}).Object();
     if (!applied.ok()) throw ApiError(applied.error().code(), applied.error().message());
     NoteObject(RefOf(object));
@@ -114,7 +114,7 @@ void Cluster::State::Apply(std::string_view yaml, const std::string& source) {
 
 void Cluster::Apply(std::string_view yaml) { state_->Apply(yaml, "the manifest"); }
 
-void Cluster::ApplyFile(const std::string& path) { state_->Apply(Must(kp::cli::ReadText(path)), path); }
+void Cluster::ApplyFile(const std::string& path) { state_->Apply(Must(kp::fixtures::ReadText(path)), path); }
 
 Value Cluster::Get(const Ref& object) {
   const client::ObjectRef ref = state_->Resolve(object);

@@ -69,7 +69,7 @@ void History::Unknown(int client, const std::string& why) {
 
 Verdict History::Check(const std::string& checker) const {
   const kp::checkers::Verdict checked = Must(Must(kp::checkers::FindChecker(checker))->Check(state_->recording.events));
-  kp::reports::Claim claim = kp::cli::HistoryClaim(state_->recording, checked);
+  kp::reports::Claim claim = kp::reports::HistoryClaim(state_->recording, checked);
   for (const InjectedFault& fault : state_->cluster->faults) {
     RequireEffect(fault, claim);
     if (fault.began > state_->last_completion)

@@ -14,20 +14,22 @@ namespace {
 
 // The patch decides which nodes take test pods.
 api::Value SurveyForGuest(Session&, const HeldCluster& held, const api::Value& pod_patch) {
-  const cli::ClusterSurvey survey = Must(cli::SurveyCluster(held->cluster(), {.rules = {.patch = pod_patch}}));
+  const conformance::ClusterSurvey survey =
+      Must(conformance::SurveyCluster(held->cluster(), {.rules = {.patch = pod_patch}}));
   const bool lacks_nodes = survey.nodes >= 0 && survey.open_nodes == 0;
-  return api::Arr(
-      {survey.Identity(), cli::DrawMark(held->cluster().env().random()), lacks_nodes ? survey.WayToMoreNodes() : ""});
+  return api::Arr({survey.Identity(), conformance::DrawMark(held->cluster().env().random()),
+                   lacks_nodes ? survey.WayToMoreNodes() : ""});
 }
 
 api::Value HoldLease(Session&, const HeldCluster& held, const std::string& mark) {
-  held->lease() = std::make_shared<fixtures::RunLease>(held->cluster(), cli::LeaseOf(mark), cli::LeaseLabelsOf(mark));
+  held->lease() = std::make_shared<fixtures::RunLease>(held->cluster(), conformance::LeaseOf(mark),
+                                                       conformance::LeaseLabelsOf(mark));
   return nullptr;
 }
 
 api::Value EndLease(Session&, const HeldCluster& held, const std::string& mark, bool deletes) {
   if (held->lease()) held->lease()->Stop();
-  if (deletes) fixtures::DeleteLease(held->cluster(), cli::LeaseOf(mark));
+  if (deletes) fixtures::DeleteLease(held->cluster(), conformance::LeaseOf(mark));
   return nullptr;
 }
 

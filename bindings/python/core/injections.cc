@@ -54,13 +54,13 @@ class Injection : public Object {
  public:
   // On a user's cluster, the fault has a journal in the cluster until Close. A guard process undoes the fault if this
   // process dies, or if Python drops this object without closing it.
-  Injection(const HeldCluster& cluster, const chaos::Experiment& experiment, uint64_t seed, const cli::Ground& user)
+  Injection(const HeldCluster& cluster, const chaos::Experiment& experiment, uint64_t seed, const chaos::Ground& user)
       : cluster_(cluster), poll_(cluster->cluster().env()) {
     const std::string run_id = user.foreign() ? cluster->cluster().env().random().NameSuffix(8) : "";
     held_ = Must(chaos::HeldFault::Make(cluster->cluster(), cluster->api(), experiment, seed, run_id));
     if (run_id.empty()) return;
     guard_.emplace(user, run_id, chaos::JournalNamespaceOf(experiment));
-    Must(held_->OpenJournal(cli::UserAndMachine()));
+    Must(held_->OpenJournal(chaos::UserAndMachine()));
   }
   ~Injection() override {
     if (guard_) guard_->UndoNow();
@@ -137,7 +137,7 @@ api::Value MakeInjection(Session& session, int64_t number, const HeldCluster& he
                          uint64_t seed, const std::string& kubeconfig, const std::string& context) {
   const chaos::Experiment experiment = RoutedExperiment(source, *held);
   Must(chaos::CheckDataLoss(experiment, held->cluster()));  // a fault of the API passes no other check
-  const cli::Ground user{.kubeconfig = kubeconfig, .context = context};
+  const chaos::Ground user{.kubeconfig = kubeconfig, .context = context};
   session.Keep(number, std::make_shared<Injection>(held, experiment, seed, user));
   return nullptr;
 }

@@ -50,7 +50,7 @@ api::Value KustomizeCommands(Session&, const Bytes& directory) {
   return api::Value::Array(commands);
 }
 
-api::Value ObjectsOf(Session&, const api::Value& document) { return api::Value::Array(cli::ObjectsOf(document)); }
+api::Value ObjectsOf(Session&, const api::Value& document) { return api::Value::Array(fixtures::ObjectsOf(document)); }
 
 }  // namespace
 

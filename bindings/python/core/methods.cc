@@ -37,7 +37,7 @@ api::Value SetMutant(Session&, const std::string& name) {
 // Every document of a manifest; of a file, errors name its path.
 api::Value ParseYaml(Session&, const Bytes& bytes, const std::string& path) {
   const std::string plain = Must(api::PlainText(bytes.text, path.empty() ? "the manifest" : path));
-  const auto documents = cli::ParseManifestDocuments(plain);
+  const auto documents = fixtures::ParseManifestDocuments(plain);
   if (!documents.ok() && !path.empty()) {
     Raise({Code::kInvalidArgument, path + ": " + documents.error().message()});
   }

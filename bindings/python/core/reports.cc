@@ -33,47 +33,47 @@ std::vector<std::string> WordsOf(const api::Value& list) {
 }
 
 api::Value HideSecrets(Session&, const api::Value& objects, const api::Value& arguments) {
-  cli::HideSecretsIn(objects);
-  cli::HideMarkedCredentialsIn(Join(WordsOf(arguments), " "));
+  fixtures::HideSecretsIn(objects);
+  fixtures::HideMarkedCredentialsIn(Join(WordsOf(arguments), " "));
   return nullptr;
 }
 
-api::Value RedactedText(Session&, const std::string& text) { return cli::RedactedExcerpt(text); }
+api::Value RedactedText(Session&, const std::string& text) { return fixtures::RedactedExcerpt(text); }
 
 api::Value WithoutValues(Session&, const api::Value& command) {
-  const std::vector<std::string> words = cli::CommandWithoutValues(WordsOf(command));
+  const std::vector<std::string> words = fixtures::CommandWithoutValues(WordsOf(command));
   return api::Value::Array({words.begin(), words.end()});
 }
 
 api::Value KeepPrivate(Session&, const std::string& name, const std::string& text) {
-  return cli::PrivateText(text).Reference(name);
+  return fixtures::PrivateText(text).Reference(name);
 }
 
 // For a session of pytest. `json` has the tool and the start time.
 api::Value TakeDirectory(Session&, const std::string& wanted, const std::string& json) {
-  cli::SetOwnCommand({"python"});
-  Must(cli::TakeDirectory({.named = wanted, .latest = cli::kLatestOfPython}, Must(reports::ParseJson(json))));
+  reports::SetOwnCommand({"python"});
+  Must(reports::TakeDirectory({.named = wanted, .latest = reports::kLatestOfPython}, Must(reports::ParseJson(json))));
   return nullptr;
 }
 
 // Without a reason, the session had nothing to report.
 api::Value LeaveDirectory(Session&, const std::string& reason) {
-  reason.empty() ? cli::AbandonDirectory() : cli::LeaveDirectory(reason);
+  reason.empty() ? reports::AbandonDirectory() : reports::LeaveDirectory(reason);
   return nullptr;
 }
 
 // The folder.
 api::Value WriteRun(Session&, const std::string& wanted, const std::string& json) {
   const reports::RunRecord run = Must(reports::ParseJson(json));
-  cli::SetOwnCommand({"python"});
-  const std::string folder = Must(cli::MakeRunFolder(wanted, run.started, cli::kLatestOfPython));
-  Must(cli::WriteRun(folder, run));
+  reports::SetOwnCommand({"python"});
+  const std::string folder = Must(reports::MakeRunFolder(wanted, run.started, reports::kLatestOfPython));
+  Must(reports::WriteRun(folder, run));
   return folder;
 }
 
 // Adds the other report files to the directory of a history, which has its own page.
 api::Value WriteResults(Session&, const std::string& folder, const std::string& json) {
-  Must(cli::WriteRun(folder, Must(reports::ParseJson(json)), {.has_page = true}));
+  Must(reports::WriteRun(folder, Must(reports::ParseJson(json)), {.has_page = true}));
   return nullptr;
 }
 
@@ -82,12 +82,12 @@ api::Value WriteHistory(Session&, const std::string& folder, const api::Value& a
                         const std::shared_ptr<History>& history, const std::string& checker, const api::Value& valid,
                         const api::Value& details, const std::string& explanation) {
   using checkers::Valid;
-  cli::SetOwnCommand({"python"});
+  reports::SetOwnCommand({"python"});
   history::Recording recording = Must(history::FromHead(about));
   recording.events = history->events;
   const Valid known = valid.is_null() ? Valid::kUnknown : valid.AsBool() ? Valid::kTrue : Valid::kFalse;
   const checkers::Verdict verdict{known, details, explanation};
-  Must(cli::WriteRecordedRun(folder, recording, {reports::JudgementOf(checker, verdict)}));
+  Must(reports::WriteRecordedRun(folder, recording, {reports::JudgementOf(checker, verdict)}));
   return nullptr;
 }
 

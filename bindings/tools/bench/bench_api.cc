@@ -72,7 +72,8 @@ class ApiRound {
       if (status_.ok()) std::rotate(rows->begin() + 2, rows->end() - 2, rows->end());
     }
     Watches();
-    const double megabytes = ProportionalSetSize(plane_.server_pid()) + ProportionalSetSize(plane_.store_pid());
+    const double megabytes =
+        fixtures::ProportionalSetSize(plane_.server_pid()) + fixtures::ProportionalSetSize(plane_.store_pid());
     rates_.push_back({"memory with " + std::to_string(pods_) + " pods", "MB", {megabytes}});
     rates_.insert(rates_.end(), costs_.begin(), costs_.end());
     return status_.ok() ? Result<Measures>(rates_) : status_;
@@ -152,7 +153,7 @@ class ApiRound {
     const double bytes = static_cast<double>(load_.received_bytes() - bytes_before) / count;
     const double plain =
         in_flight.writes ? limits_.OfWrites(in_flight.count, bytes) : limits_.OfReads(in_flight.count, bytes);
-    rates_.back().limit = std::min(plain, limits_.OfTls(Cores(), bytes));
+    rates_.back().limit = std::min(plain, limits_.OfTls(fixtures::Cores(), bytes));
     costs_.push_back({"CPU time: " + what, "us", {1e6 * (cpu() - cpu_before) / count}});
   }
 

@@ -43,16 +43,17 @@ spec:
 // As in a long series of `chaos run --seeds`.
 Result<double> SeedsASecond(const chaos::Experiment& experiment, uint64_t first, uint64_t count) {
   const double start = CpuSecondsWithChildren();
-  const Ground ground;
-  const auto work = [&](uint64_t seed, GroundCluster& made) {
+  const chaos::Ground ground;
+  const auto work = [&](uint64_t seed, chaos::GroundCluster& made) {
     const chaos::ExperimentResult result = chaos::RunExperiment(experiment, *made.cluster, {.seed = seed});
     return result.outcome == reports::Outcome::kFail ? "seed " + std::to_string(seed) + " failed: " + result.message
                                                      : "done";
   };
   std::string failure;
-  const size_t ended = RunSeeds({experiment, ground, first, count, /*workers=*/1}, work, [&](const std::string& text) {
-    if (text != "done" && failure.empty()) failure = text;
-  });
+  const size_t ended =
+      chaos::RunSeeds({experiment, ground, first, count, /*workers=*/1}, work, [&](const std::string& text) {
+        if (text != "done" && failure.empty()) failure = text;
+      });
   if (ended < count) failure = "seed " + std::to_string(first + ended) + " crashed or did not start";
   if (!failure.empty()) return Status(Code::kDataLoss, failure);
   return static_cast<double>(count) / (CpuSecondsWithChildren() - start);
@@ -102,7 +103,7 @@ std::optional<CallCosts> MeasureCalls(Interception by, int series) {
   void* memory = mmap(nullptr, sizeof(CallCosts), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (memory == MAP_FAILED) return std::nullopt;
   auto* shared = static_cast<CallCosts*>(memory);
-  const ProcessEnd end = InOwnProcess([&] {
+  const fixtures::ProcessEnd end = fixtures::InOwnProcess([&] {
     const double bare = MicrosecondsOfCall(SYS_close, series);
     const auto measure = [&] {
       *shared = {MicrosecondsOfCall(SYS_fsync, series) - bare, MicrosecondsOfCall(SYS_close, series) - bare};

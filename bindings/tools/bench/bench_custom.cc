@@ -181,7 +181,7 @@ Result<Measures> BenchCustom(const BenchOptions& options) {
     const Time begin = env.Now();
     if (Status installed = Installation(env, **client, kinds).Run(); !installed.ok()) return installed;
     time.rounds.push_back(Seconds(env.Now() - begin));
-    memory.rounds.push_back(ProportionalSetSize((*plane)->server_pid()));
+    memory.rounds.push_back(fixtures::ProportionalSetSize((*plane)->server_pid()));
     const double before = CpuSecondsOf((*plane)->server_pid());
     const Result<double> per_second = Creation::PerSecond(env, (*plane)->ForAdmin(), objects);
     if (!per_second.ok()) return per_second.status();

@@ -14,7 +14,8 @@ Result<Measures> BenchEnvtest(const BenchOptions& options) {
     const Time begin = (*plane)->env().Now();
     if (Status started = (*plane)->Start(); !started.ok()) return started;
     time.rounds.push_back(Seconds((*plane)->env().Now() - begin));
-    memory.rounds.push_back(ProportionalSetSize((*plane)->store_pid()) + ProportionalSetSize((*plane)->server_pid()));
+    memory.rounds.push_back(fixtures::ProportionalSetSize((*plane)->store_pid()) +
+                            fixtures::ProportionalSetSize((*plane)->server_pid()));
   }
   return Measures{time, memory};
 }

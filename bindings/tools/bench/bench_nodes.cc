@@ -30,7 +30,7 @@ Result<Cost> OneRound(const Load& load, fixtures::ProcessClusterOptions options)
   if (!cluster.ok()) return cluster.status();
   if (Status ready = (*cluster)->AwaitReady(300s); !ready.ok()) return ready;
   WorkloadWatch ready(**cluster, client::kDeployments, ReadyReplicasOf);
-  const double cpu = ClusterCpuSeconds();
+  const double cpu = fixtures::ClusterCpuSeconds();
   const Time begin = (*cluster)->env().Now();
   const auto make = [&load](int i) {
     return NewObject{client::kDeployments,
@@ -39,8 +39,8 @@ Result<Cost> OneRound(const Load& load, fixtures::ProcessClusterOptions options)
   if (Status created = CreateAll(**cluster, load.deployments, make); !created.ok()) return created;
   if (Status running = ready.Await(load.pods(), 600s); !running.ok()) return running;
   return Cost{.pods_a_second = load.pods() / Seconds((*cluster)->env().Now() - begin),
-              .milliseconds = 1000 * (ClusterCpuSeconds() - cpu) / load.pods(),
-              .megabytes = ClusterMegabytes()};
+              .milliseconds = 1000 * (fixtures::ClusterCpuSeconds() - cpu) / load.pods(),
+              .megabytes = fixtures::ClusterMegabytes()};
 }
 
 // The stock control plane, with the same simulated nodes.

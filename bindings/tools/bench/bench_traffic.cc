@@ -44,7 +44,7 @@ Result<bool> HoldsRate(const std::string& log, int rate, int seconds) {
   if (!generator.ok()) return generator.status();
   const Duration time = std::chrono::seconds(seconds);
   std::this_thread::sleep_for(time + 300ms);
-  const auto output = ReadFile(log);
+  const auto output = fixtures::ReadFile(log);
   if (!output.ok()) return output.status();
   std::vector<chaos::TrafficBatch> batches = chaos::TrafficLog::Parse(*output).batches;
   if (std::ssize(batches) < seconds) return false;

@@ -53,7 +53,7 @@ Result<Round> OneRound(const std::string& folder) {
   if (!up.ok()) return up.status();
   Result<client::KubeClientOptions> options = Status(Code::kNotFound, "");
   while (env.Now() < deadline && (*up)->Running() && !options.ok()) {
-    if (env.disk().Exists(path)) options = ReadKubeconfig(env.disk(), path);
+    if (env.disk().Exists(path)) options = fixtures::ReadKubeconfig(env.disk(), path);
     env.RunFor(1ms);
   }
   if (!options.ok()) return Status(Code::kDeadlineExceeded, "`up` has not written its kubeconfig");
@@ -62,10 +62,10 @@ Result<Round> OneRound(const std::string& folder) {
   if (!AwaitNode(env, **client, deadline)) return Status(Code::kDeadlineExceeded, "no node is Ready");
   Round round;
   round.seconds = Seconds(env.Now() - begin);
-  round.processes = static_cast<double>(WithDescendants((*up)->pid()).size());
+  round.processes = static_cast<double>(fixtures::WithDescendants((*up)->pid()).size());
   // Once all of them have done their first work.
   env.RunFor(2s);
-  round.megabytes = ProportionalSetSize((*up)->pid());
+  round.megabytes = fixtures::ProportionalSetSize((*up)->pid());
   (*up)->Signal(SIGTERM);
   for (const Time end = env.Now() + 10s; (*up)->Running() && env.Now() < end;) env.RunFor(5ms);
   return round;

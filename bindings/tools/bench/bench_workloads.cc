@@ -35,13 +35,13 @@ Result<JobsCost> CompleteJobs(int nodes, int jobs) {
   if (!cluster.ok()) return cluster.status();
   if (Status ready = (*cluster)->AwaitReady(kLongest); !ready.ok()) return ready;
   WorkloadWatch complete(**cluster, client::kJobs, IsComplete);
-  const double cpu = ClusterCpuSeconds();
+  const double cpu = fixtures::ClusterCpuSeconds();
   const Time begin = (*cluster)->env().Now();
   const auto make = [](int i) { return NewObject{client::kJobs, JobOfOnePod("bench-" + std::to_string(i))}; };
   if (Status created = CreateAll(**cluster, jobs, make); !created.ok()) return created;
   if (Status completed = complete.Await(jobs, kLongest); !completed.ok()) return completed;
   const double seconds = Seconds((*cluster)->env().Now() - begin);
-  return JobsCost{seconds, 1000 * (ClusterCpuSeconds() - cpu) / jobs};
+  return JobsCost{seconds, 1000 * (fixtures::ClusterCpuSeconds() - cpu) / jobs};
 }
 
 Result<double> StartStatefulSet(int replicas) {

@@ -18,7 +18,8 @@ Result<std::vector<std::string>> PrepareNginx(const std::string& directory, cons
       "http { access_log off; keepalive_requests 1000000000;\n";
   for (const char* use : {"client_body", "proxy", "fastcgi", "uwsgi", "scgi"})
     text += std::string(use) + "_temp_path nginx-" + use + ";\n";
-  if (Status written = WriteFile(directory + "/nginx.conf", text + http + "\n}\n"); !written.ok()) return written;
+  if (Status written = fixtures::WriteFile(directory + "/nginx.conf", text + http + "\n}\n"); !written.ok())
+    return written;
   return std::vector<std::string>{"-p", directory, "-c", "nginx.conf", "-e", "stderr"};
 }
 
@@ -27,7 +28,7 @@ std::vector<std::string> WrkArguments(const std::string& host, const std::string
 }
 
 Result<WrkReport> ReadWrkReport(const std::string& log) {
-  const auto text = ReadFile(log);
+  const auto text = fixtures::ReadFile(log);
   if (!text.ok()) return text.status();
   constexpr std::string_view kRateLabel = "Requests/sec:";
   // text of: wrk

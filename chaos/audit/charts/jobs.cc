@@ -6,8 +6,8 @@
 
 namespace kp::chaos::charts {
 
-using cli::JobEnd;
-using cli::Redaction;
+using fixtures::JobEnd;
+using fixtures::Redaction;
 
 NextJob UpTo(size_t count) {
   return [count, started = size_t{0}]() mutable { return started < count ? std::optional(started++) : std::nullopt; };
@@ -16,7 +16,7 @@ NextJob UpTo(size_t count) {
 Status RunJobs(int workers, const NextJob& next, const std::function<api::Value(size_t)>& work,
                const std::function<void(size_t, const Result<api::Value>&)>& on_end) {
   runtime::posix::PosixEnv env({.name = "audit"});
-  cli::JobPool pool(env, {.workers = workers, .deadline = 1h});
+  fixtures::JobPool pool(env, {.workers = workers, .deadline = 1h});
   env.HandleSignals([&](int) { pool.Stop(); });
   const auto in_worker = [&](size_t job) {
     const api::Value result = work(job);

@@ -54,7 +54,7 @@ std::string WhyAuditEnds(const CheckResult& result, const AuditOptions& options)
 
 class Auditor {
  public:
-  Auditor(fixtures::Cluster& cluster, const cli::Ground& ground, AuditPlan& plan, const ReadVariable& variable,
+  Auditor(fixtures::Cluster& cluster, const Ground& ground, AuditPlan& plan, const ReadVariable& variable,
           const AuditCallbacks& callbacks)
       : cluster_(cluster),
         ground_(ground),
@@ -286,7 +286,7 @@ class Auditor {
   ExperimentResult Inject(const Experiment& experiment, const std::string& id, ExperimentOptions options) {
     const UndoGuard guard(ground_, id, target_.ns);
     options.keep_journal = true;
-    options.by = cli::UserAndMachine();
+    options.by = UserAndMachine();
     options.stopped = [this] { return traffic_->stopped_by(); };
     options.run_id = id;
     options.on_step = [this](const reports::Step& step) { Say(step.text); };
@@ -312,7 +312,7 @@ class Auditor {
   }
 
   fixtures::Cluster& cluster_;
-  const cli::Ground& ground_;
+  const Ground& ground_;
   AuditPlan& plan_;
   const Target& target_;
   const ReadVariable& variable_;
@@ -334,9 +334,9 @@ class Auditor {
 
 }  // namespace
 
-std::vector<CheckResult> RunAudit(fixtures::Cluster& cluster, const cli::Ground& ground, AuditPlan& plan,
+std::vector<CheckResult> RunAudit(fixtures::Cluster& cluster, const Ground& ground, AuditPlan& plan,
                                   const ReadVariable& variable, const AuditCallbacks& callbacks) {
-  const cli::LocalRun local("audit-" + plan.subject.target.name);
+  const LocalRun local("audit-" + plan.subject.target.name);
   return Auditor(cluster, ground, plan, variable, callbacks).Run();
 }
 

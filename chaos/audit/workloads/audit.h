@@ -17,7 +17,7 @@ struct AuditCallbacks {
 
 // `ground` lets a guard process reach the cluster if this one dies. The plan gets the dependencies that the pods'
 // connections show.
-std::vector<CheckResult> RunAudit(fixtures::Cluster& cluster, const cli::Ground& ground, AuditPlan& plan,
+std::vector<CheckResult> RunAudit(fixtures::Cluster& cluster, const Ground& ground, AuditPlan& plan,
                                   const ReadVariable& variable, const AuditCallbacks& callbacks);
 
 }  // namespace kp::chaos::audit

@@ -118,12 +118,12 @@ std::vector<std::string> EvidenceOfPod(fixtures::Cluster& cluster, const Value& 
   std::vector<std::string> lines = {state};
   AddEvents(pod, events, lines);
   for (const Value& status : StatusesOf(pod)) AddLog(cluster, pod, status, age, lines);
-  cli::Redaction settings;
-  cli::HideSettingsIn(pod["spec"], settings);
+  fixtures::Redaction settings;
+  fixtures::HideSettingsIn(pod["spec"], settings);
   const std::string whole = Join(lines, "\n");
-  for (std::string& line : lines) line = cli::RedactedExcerpt(line, settings);
+  for (std::string& line : lines) line = fixtures::RedactedExcerpt(line, settings);
   if (Join(lines, "\n") != whole)
-    lines.push_back("  without redaction: " + cli::PrivateText(whole).Reference("pod.log"));
+    lines.push_back("  without redaction: " + fixtures::PrivateText(whole).Reference("pod.log"));
   for (std::string& line : lines) line = reports::Printable(line);
   return lines;
 }

@@ -65,7 +65,7 @@ Status CheckInputsOf(const Value& pod, fixtures::Cluster& cluster) {
     if (object.status().code() == Code::kNotFound && need.is_required)
       return {Code::kNotFound, lacks + ", which does not exist"};
     if (!object.ok()) continue;
-    if (kind == "Secret") cli::HideSecretsIn(*object);
+    if (kind == "Secret") fixtures::HideSecretsIn(*object);
     for (const std::string& key : need.keys) {
       if (!(*object)["data"].Has(key) && !(*object)["binaryData"].Has(key))
         return {Code::kNotFound, lacks + " to have the key " + key};

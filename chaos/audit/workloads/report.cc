@@ -179,9 +179,9 @@ Value PlanValue(const AuditPlan& plan) {
   for (const PlannedCheck& check : plan.checks) {
     const Value named =
         Obj({{"name", NameOf(check.check)}, {"notes", Value::Array({check.notes.begin(), check.notes.end()})}});
-    checks =
-        checks.Append(check.skipped.empty() ? named.With("experiment", cli::WithoutSettings(check.experiment.written))
-                                            : named.With("outcome", "skipped").With("message", check.skipped));
+    checks = checks.Append(check.skipped.empty()
+                               ? named.With("experiment", fixtures::WithoutSettings(check.experiment.written))
+                               : named.With("outcome", "skipped").With("message", check.skipped));
   }
   return Obj({{"schemaVersion", 1},
               {"workload", plan.subject.target.ToString()},

@@ -19,8 +19,8 @@ TrafficRoute RestOfPeak(const AuditPlan& plan) {
 
 }  // namespace
 
-TrafficPeak::TrafficPeak(fixtures::Cluster& cluster, const cli::Ground& ground, const AuditPlan& plan,
-                         Duration duration, const ReadVariable& variable, std::function<bool()> has_seen_enough)
+TrafficPeak::TrafficPeak(fixtures::Cluster& cluster, const Ground& ground, const AuditPlan& plan, Duration duration,
+                         const ReadVariable& variable, std::function<bool()> has_seen_enough)
     : cluster_(cluster),
       name_("audit-" + plan.subject.target.name),
       duration_(duration),

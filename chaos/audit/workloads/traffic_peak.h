@@ -13,7 +13,7 @@ namespace kp::chaos::audit {
 
 class TrafficPeak : public Disruption {
  public:
-  TrafficPeak(fixtures::Cluster& cluster, const cli::Ground& ground, const AuditPlan& plan, Duration duration,
+  TrafficPeak(fixtures::Cluster& cluster, const Ground& ground, const AuditPlan& plan, Duration duration,
               const ReadVariable& variable, std::function<bool()> has_seen_enough);
 
   Status Prepare(const RunParts& run) override;

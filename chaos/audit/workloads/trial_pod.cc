@@ -89,7 +89,7 @@ Result<Value> Create(fixtures::Cluster& cluster, const Value& pod, const client:
   return CreateObject(cluster, {client::kPods, pod["metadata"]["namespace"].str(), "", ""}, pod, options);
 }
 
-PodTrial RunTrialPod(fixtures::Cluster& cluster, const cli::Ground& ground, const Value& pod, const std::string& id,
+PodTrial RunTrialPod(fixtures::Cluster& cluster, const Ground& ground, const Value& pod, const std::string& id,
                      Duration timeout, const std::function<void()>& meanwhile) {
   const client::ObjectRef ref = client::RefTo(client::kPods, pod);
   const UndoGuard guard(ground, id, ref.ns);
@@ -98,7 +98,7 @@ PodTrial RunTrialPod(fixtures::Cluster& cluster, const cli::Ground& ground, cons
   const auto journal = OpenJournalOfPod(cluster, ref.name, named, id);
   if (!journal.ok()) return {journal.status()};
   std::string stopped_by;
-  StopListener stop(cluster, cli::LocalRun::StoppedBy, [&](const std::string& who) { stopped_by = who; });
+  StopListener stop(cluster, LocalRun::StoppedBy, [&](const std::string& who) { stopped_by = who; });
   stop.ReadJournal(JournalOf(id, journal->ns));
   const auto created = Create(cluster, pod, {});
   PodTrial trial = created.ok() ? AwaitStart(cluster, ref, timeout, stopped_by) : PodTrial{created.status()};
@@ -159,8 +159,8 @@ std::string DescribeTrialPod(const Target& target, const AuditOptions& options) 
                      : "no additional pod is started before pods are taken away, because " + why;
 }
 
-PodTrial TryNewPod(fixtures::Cluster& cluster, const cli::Ground& ground, const Target& target,
-                   const AuditOptions& options, const std::function<void()>& meanwhile) {
+PodTrial TryNewPod(fixtures::Cluster& cluster, const Ground& ground, const Target& target, const AuditOptions& options,
+                   const std::function<void()>& meanwhile) {
   if (target.kind == "Pod") return {.shown = Status(Code::kFailedPrecondition, kHasNoController), .is_broken = true};
   if (options.skips_trial_pod) return {DescribeTrialPod(target, options)};
   const std::string id = cluster.env().random().NameSuffix(8);

@@ -27,7 +27,7 @@ struct PodTrial {
 };
 
 // `meanwhile` is called while a pod that has become ready is terminating.
-PodTrial TryNewPod(fixtures::Cluster& cluster, const cli::Ground& ground, const Target& target,
-                   const AuditOptions& options, const std::function<void()>& meanwhile);
+PodTrial TryNewPod(fixtures::Cluster& cluster, const Ground& ground, const Target& target, const AuditOptions& options,
+                   const std::function<void()>& meanwhile);
 
 }  // namespace kp::chaos::audit

@@ -26,7 +26,7 @@ using SeedRunner = std::function<Result<RunRecord>(uint64_t seed, const std::opt
 constexpr int kMostShrinkingRuns = 50;
 constexpr char kRunsToItsEnd[] = "the experiment runs to its end";
 
-BorrowedCluster Borrow(const cli::GroundCluster& made) {
+BorrowedCluster Borrow(const GroundCluster& made) {
   return {made.cluster.get(), made.api.get(), made.kubeconfig, made.KubeconfigOfPrograms()};
 }
 
@@ -88,11 +88,11 @@ class Engine {
 
   ExperimentOptions OptionsFor(const BorrowedCluster& target, uint64_t seed, Disruption* disruption) const {
     runtime::Env& env = target.cluster->env();
-    const client::KubeconfigFiles user = cli::FilesOfUser(env.disk());
+    const client::KubeconfigFiles user = fixtures::FilesOfUser(env.disk());
     ExperimentOptions run = options_.run;
     run.seed = seed;
     run.reach = {target.kubeconfig, user.authorities, user.proxy,
-                 [](const std::string& name) { return cli::Variable(name.c_str()); }};
+                 [](const std::string& name) { return fixtures::Variable(name.c_str()); }};
     run.program_kubeconfig = target.program_kubeconfig;
     run.api = target.api;
     run.disruption = disruption;
@@ -100,7 +100,7 @@ class Engine {
     run.is_disposable = !run.keep_journal && !options_.cluster;
     if (options_.seeds > 1) run.on_step = nullptr;
     if (!run.keep_journal) return run;
-    run.by = cli::UserAndMachine();
+    run.by = UserAndMachine();
     // The guard must undo only this run, and not those of other users.
     if (run.run_id.empty()) run.run_id = env.random().NameSuffix(8);
     run.journal_namespace = experiment_.ns.empty() ? NamespaceOf(options_.ground) : JournalNamespaceOf(experiment_);
@@ -133,7 +133,7 @@ class Engine {
   PassedSeeds RunInParallel(const SeedRunner& run_seed) const {
     PassedSeeds passed(options_);
     if (!IsParallel()) return passed;
-    const auto work = [&](uint64_t seed, cli::GroundCluster& started) {
+    const auto work = [&](uint64_t seed, GroundCluster& started) {
       Result<RunRecord> record = Timed(run_seed, seed, Borrow(started));
       if (!record.ok() || !reports::Decide(record->claim).passed()) return std::string();
       if (!options_.keeps_every_result && seed != options_.run.seed) {
@@ -142,8 +142,8 @@ class Engine {
       }
       return reports::RenderJson(*record);
     };
-    RunSeeds(cli::SeedSeries{experiment_, options_.ground, options_.run.seed, static_cast<size_t>(options_.seeds)},
-             work, [&](const std::string& text) { passed.Add(*reports::ParseJson(text)); });
+    RunSeeds(SeedSeries{experiment_, options_.ground, options_.run.seed, static_cast<size_t>(options_.seeds)}, work,
+             [&](const std::string& text) { passed.Add(*reports::ParseJson(text)); });
     return passed;
   }
 
@@ -156,7 +156,7 @@ class Engine {
       return !record.ok() && IsStopped() ? Stopped(seed) : record;
     };
     if (!IsSimulated() && options_.seeds == 1) return run();
-    const cli::ChildResult child = cli::ComputeInOwnProcess([&]() -> Result<std::string> {
+    const fixtures::ChildResult child = fixtures::ComputeInOwnProcess([&]() -> Result<std::string> {
       const Result<RunRecord> record = run();
       return record.ok() ? Result<std::string>(reports::RenderJson(*record)) : record.status();
     });
@@ -172,7 +172,7 @@ class Engine {
     if (result.outcome != reports::Outcome::kFail || result.steps.empty() || !IsSimulated() || options_.disruption)
       return std::nullopt;
     // The child returns a '1' for each fault that the failure needs, and a '0' for each other one.
-    const cli::ChildResult child = cli::ComputeInOwnProcess([&] {
+    const fixtures::ChildResult child = fixtures::ComputeInOwnProcess([&] {
       const auto all = std::views::iota(size_t{0}, experiment_.faults.size()) | std::ranges::to<std::vector>();
       const auto fails = [&](const std::vector<size_t>& kept) { return Fails(FaultsOf(MaskOf(kept)), record.seed); };
       return MaskOf(shrink::Minimize(all, fails, kMostShrinkingRuns));
@@ -259,7 +259,7 @@ class Engine {
 Result<EngineResult> RunExperiment(const Experiment& experiment, const EngineOptions& options) {
   const Engine engine(experiment, options);
   const SeedRunner run_seed = [&](uint64_t seed, const std::optional<BorrowedCluster>& given) -> Result<RunRecord> {
-    const Result<cli::GroundCluster> own = given ? cli::GroundCluster() : MakeCluster(experiment, options.ground, seed);
+    const Result<GroundCluster> own = given ? GroundCluster() : MakeCluster(experiment, options.ground, seed);
     if (!own.ok()) return Status(Code::kUnavailable, own.status().message());
     const BorrowedCluster target = given.value_or(Borrow(*own));
     fixtures::Cluster& cluster = *target.cluster;
@@ -287,7 +287,7 @@ Result<EngineResult> RunExperiment(const Experiment& experiment, const EngineOpt
   return EngineResult{passed.Record()};
 }
 
-Result<std::vector<PlannedStep>> PlanExperiment(Experiment experiment, const cli::Ground& ground) {
+Result<std::vector<PlannedStep>> PlanExperiment(Experiment experiment, const Ground& ground) {
   experiment.allows_data_loss = true;  // the plan names the data instead
   const auto made = MakeCluster(experiment, ground, experiment.seed);
   if (!made.ok()) return Status(Code::kUnavailable, made.status().message());

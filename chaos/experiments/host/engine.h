@@ -24,7 +24,7 @@ struct BorrowedCluster {
 
 struct EngineOptions {
   // The cluster that the engine starts for each seed, or the user's cluster to which it connects.
-  cli::Ground ground = {};
+  Ground ground = {};
   // A simulated or local cluster to use instead. The engine then runs one seed in this process, and does not shrink.
   std::optional<BorrowedCluster> cluster = {};
   // The first seed, the run's ID and the callbacks; the engine sets the fields that depend on the cluster. A callback
@@ -56,6 +56,6 @@ struct EngineResult {
 Result<EngineResult> RunExperiment(const Experiment& experiment, const EngineOptions& options);
 
 // Returns what each fault would do, and changes nothing. The errors are those of RunExperiment.
-Result<std::vector<PlannedStep>> PlanExperiment(Experiment experiment, const cli::Ground& ground);
+Result<std::vector<PlannedStep>> PlanExperiment(Experiment experiment, const Ground& ground);
 
 }  // namespace kp::chaos

@@ -17,7 +17,7 @@
 #include "reference/base/strings.h"
 #include "reference/runtime/posix/posix_env.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 namespace {
 
 // A dry run installs no release.
@@ -25,7 +25,7 @@ bool LacksBinaries(const fixtures::StockOptions& stock) {
   return stock.any() && (stock.release.directory.empty() || (stock.next.minor != 0 && stock.next.directory.empty()));
 }
 
-Status StartProcesses(const chaos::Experiment& experiment, const Ground& wanted, GroundCluster& ground) {
+Status StartProcesses(const Experiment& experiment, const Ground& wanted, GroundCluster& ground) {
   fixtures::ProcessClusterOptions options{.members = experiment.members,
                                           .nodes = experiment.nodes,
                                           .mutant = ActiveMutant(),
@@ -43,9 +43,9 @@ Status StartProcesses(const chaos::Experiment& experiment, const Ground& wanted,
     options.stock = {};
   }
   options.real_containers = experiment.NeedsAgents(fixtures::Backend::kProcess) && !experiment.store_only;
-  if (options.real_containers) options.image_stores = {UserImageFolder()};
-  if (Status able = chaos::CanRunAgents(); options.real_containers && !able.ok()) return able;
-  if (ground.api) options.way_to_api = chaos::ThroughDoors(ground.api, /*guarded=*/true);
+  if (options.real_containers) options.image_stores = {fixtures::UserImageFolder()};
+  if (Status able = CanRunAgents(); options.real_containers && !able.ok()) return able;
+  if (ground.api) options.way_to_api = ThroughDoors(ground.api, /*guarded=*/true);
   const auto is_stopped = [] { return !LocalRun::StoppedBy().empty(); };
   auto cluster = fixtures::StartCluster<fixtures::ProcessCluster>(options, {.is_stopped = is_stopped});
   if (!cluster.ok()) return cluster.status();
@@ -53,7 +53,7 @@ Status StartProcesses(const chaos::Experiment& experiment, const Ground& wanted,
   fixtures::ProcessCluster& started = **cluster;
   ground.cluster = *std::move(cluster);
   if (!options.real_containers) return Status::Ok();
-  auto agents = chaos::StartAgents(started, is_stopped);
+  auto agents = StartAgents(started, is_stopped);
   if (agents.ok()) ground.agents = std::move(*agents);
   return agents.status();
 }
@@ -66,7 +66,7 @@ Status LeadPrograms(GroundCluster& ground) {
   return Status::Ok();
 }
 
-Result<GroundCluster> Connect(const std::shared_ptr<KubeconfigLogin>& login) {
+Result<GroundCluster> Connect(const std::shared_ptr<fixtures::KubeconfigLogin>& login) {
   const auto client = login->LogIn();
   if (!client.ok()) return client.status();
   fixtures::RemoteClusterOptions options{.client = *client};
@@ -84,20 +84,20 @@ Result<GroundCluster> Connect(const std::shared_ptr<KubeconfigLogin>& login) {
 }
 
 // Commands reach the cluster that the faults hit, whatever the current context of the user's own kubeconfig is.
-Status WriteKubeconfig(const KubeconfigLogin& login, GroundCluster& ground) {
+Status WriteKubeconfig(const fixtures::KubeconfigLogin& login, GroundCluster& ground) {
   const Result<std::string> text = login.ForPrograms();
   if (!text.ok()) return text.status();
   auto folder = fixtures::GuardedFolder::Make("/proc/self/exe");
   if (!folder.ok()) return folder.status();
   ground.folder = std::move(*folder);
   ground.kubeconfig = ground.folder->path() + "/kubeconfig";
-  return WriteFile(ground.kubeconfig, *text);
+  return fixtures::WriteFile(ground.kubeconfig, *text);
 }
 
 }  // namespace
 
-bool HasCommands(const chaos::Experiment& experiment) {
-  const auto is_command = [](const chaos::Probe& probe) { return !probe.command.empty(); };
+bool HasCommands(const Experiment& experiment) {
+  const auto is_command = [](const Probe& probe) { return !probe.command.empty(); };
   return !experiment.programs.empty() || std::ranges::any_of(experiment.steady_state, is_command) ||
          std::ranges::any_of(experiment.abort_if, is_command);
 }
@@ -105,7 +105,7 @@ bool HasCommands(const chaos::Experiment& experiment) {
 Result<std::string> ContextOf(const Ground& ground) {
   if (!ground.context.empty()) return ground.context;
   runtime::posix::PosixEnv env({.name = "chaos"});
-  const auto text = ReadUserKubeconfig(env.disk(), ground.kubeconfig);
+  const auto text = fixtures::ReadUserKubeconfig(env.disk(), ground.kubeconfig);
   if (!text.ok()) return text.status();
   const auto config = api::ParseYaml(*text);
   return config.ok() ? (*config)["current-context"].str() : Result<std::string>(config.status());
@@ -114,7 +114,7 @@ Result<std::string> ContextOf(const Ground& ground) {
 std::string NamespaceOf(const Ground& ground) {
   if (!ground.ns.empty()) return ground.ns;
   runtime::posix::PosixEnv env({.name = "chaos"});
-  const auto text = ReadUserKubeconfig(env.disk(), ground.kubeconfig);
+  const auto text = fixtures::ReadUserKubeconfig(env.disk(), ground.kubeconfig);
   const auto config = text.ok() ? api::ParseYaml(*text) : text.status();
   if (!config.ok()) return "default";  // connecting reports the error
   const std::string name = ground.context.empty() ? (*config)["current-context"].str() : ground.context;
@@ -125,13 +125,13 @@ std::string NamespaceOf(const Ground& ground) {
   return "default";
 }
 
-Result<chaos::Experiment> InNamespaceOf(const Ground& ground, const chaos::Experiment& experiment) {
-  const bool follows_context = ground.foreign() && experiment.ns == chaos::kNamespaceOfContext;
+Result<Experiment> InNamespaceOf(const Ground& ground, const Experiment& experiment) {
+  const bool follows_context = ground.foreign() && experiment.ns == kNamespaceOfContext;
   if (ground.ns.empty() && !follows_context) return experiment;
   return experiment.InNamespace(NamespaceOf(ground));
 }
 
-Status CheckContext(const chaos::Experiment& experiment, const Ground& ground) {
+Status CheckContext(const Experiment& experiment, const Ground& ground) {
   const std::vector<std::string>& named = experiment.contexts;
   if (named.empty()) return Status::Ok();
   const auto context = ContextOf(ground);
@@ -142,12 +142,12 @@ Status CheckContext(const chaos::Experiment& experiment, const Ground& ground) {
 }
 
 Result<GroundCluster> ReachCluster(const Ground& ground) {
-  Result<KubeconfigLogin> login = KubeconfigLogin::Read(ground.kubeconfig, ground.context);
+  Result<fixtures::KubeconfigLogin> login = fixtures::KubeconfigLogin::Read(ground.kubeconfig, ground.context);
   if (!login.ok()) return login.status();
-  return Connect(std::make_shared<KubeconfigLogin>(*std::move(login)));
+  return Connect(std::make_shared<fixtures::KubeconfigLogin>(*std::move(login)));
 }
 
-Result<GroundCluster> StartSimulated(const chaos::Experiment& experiment, const Ground& ground, uint64_t seed) {
+Result<GroundCluster> StartSimulated(const Experiment& experiment, const Ground& ground, uint64_t seed) {
   fixtures::SimClusterOptions options{.seed = seed,
                                       .members = experiment.members,
                                       .apiservers = ground.apiservers,
@@ -157,8 +157,8 @@ Result<GroundCluster> StartSimulated(const chaos::Experiment& experiment, const 
   options.dns = experiment.NeedsDns();
   GroundCluster made;
   if (experiment.BreaksApi()) {
-    made.api = std::make_shared<chaos::BrokenApi>();
-    options.way_to_api = chaos::ThroughDoors(made.api, /*guarded=*/false);
+    made.api = std::make_shared<BrokenApi>();
+    options.way_to_api = ThroughDoors(made.api, /*guarded=*/false);
   }
   auto cluster = fixtures::StartCluster(options);
   if (!cluster.ok()) return cluster.status();
@@ -166,7 +166,7 @@ Result<GroundCluster> StartSimulated(const chaos::Experiment& experiment, const 
   return made;
 }
 
-Result<GroundCluster> MakeCluster(const chaos::Experiment& experiment, const Ground& ground, uint64_t seed) {
+Result<GroundCluster> MakeCluster(const Experiment& experiment, const Ground& ground, uint64_t seed) {
   if (!ground.foreign() && ground.backend == "sim") {
     const std::optional<uint64_t> start = SharedStartOf(experiment, seed);
     Result<GroundCluster> started = StartSimulated(experiment, ground, start.value_or(seed));
@@ -175,9 +175,9 @@ Result<GroundCluster> MakeCluster(const chaos::Experiment& experiment, const Gro
   }
   GroundCluster made;
   if (ground.foreign()) {
-    Result<KubeconfigLogin> read = KubeconfigLogin::Read(ground.kubeconfig, ground.context);
+    Result<fixtures::KubeconfigLogin> read = fixtures::KubeconfigLogin::Read(ground.kubeconfig, ground.context);
     if (!read.ok()) return read.status();
-    const auto login = std::make_shared<KubeconfigLogin>(*std::move(read));
+    const auto login = std::make_shared<fixtures::KubeconfigLogin>(*std::move(read));
     auto reached = Connect(login);
     if (!reached.ok()) return reached.status();
     made = *std::move(reached);
@@ -185,11 +185,11 @@ Result<GroundCluster> MakeCluster(const chaos::Experiment& experiment, const Gro
       if (Status written = WriteKubeconfig(*login, made); !written.ok()) return written;
     }
   }
-  if (experiment.BreaksApi()) made.api = std::make_shared<chaos::BrokenApi>();
+  if (experiment.BreaksApi()) made.api = std::make_shared<BrokenApi>();
   Status ready = ground.foreign() ? Status::Ok() : StartProcesses(experiment, ground, made);
   if (ready.ok() && made.api && !experiment.store_only) ready = LeadPrograms(made);
   if (!ready.ok()) return ready;
   return made;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

@@ -13,7 +13,7 @@
 #include "fixtures/backends/stock/stock_options.h"
 #include "reference/base/kubernetes_version.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
 struct Ground {
   std::string backend = "sim";  // or process: the bundled cluster
@@ -30,31 +30,31 @@ struct Ground {
 };
 
 struct GroundCluster {
-  std::shared_ptr<chaos::BrokenApi> api;  // only where an experiment breaks it
+  std::shared_ptr<BrokenApi> api;  // only where an experiment breaks it
   std::unique_ptr<fixtures::Cluster> cluster;
   std::string kubeconfig;                           // a file that leads straight to it; "": there is none
   std::unique_ptr<fixtures::GuardedFolder> folder;  // of this file, on somebody else's cluster
   std::unique_ptr<ProgramDoor> door;                // only where an experiment breaks the API for programs
-  chaos::LocalAgents agents;                        // only where it breaks real pods and nodes of the bundled cluster
+  LocalAgents agents;                               // only where it breaks real pods and nodes of the bundled cluster
 
   std::string KubeconfigOfPrograms() const { return door ? door->kubeconfig() : kubeconfig; }
 };
 
 // Returns true if the experiment starts programs, or has a probe that runs a command.
-bool HasCommands(const chaos::Experiment& experiment);
+bool HasCommands(const Experiment& experiment);
 // Of somebody else's cluster: the context of its kubeconfig.
 Result<std::string> ContextOf(const Ground& ground);
 // The value of --namespace, or else the namespace of the kubeconfig's context, or else "default".
 std::string NamespaceOf(const Ground& ground);
 // Applies --namespace, and a spec.namespace that refers to the context.
-Result<chaos::Experiment> InNamespaceOf(const Ground& ground, const chaos::Experiment& experiment);
+Result<Experiment> InNamespaceOf(const Ground& ground, const Experiment& experiment);
 // Of somebody else's cluster: whether the experiment names this context, if it names any.
-Status CheckContext(const chaos::Experiment& experiment, const Ground& ground);
+Status CheckContext(const Experiment& experiment, const Ground& ground);
 // Somebody else's cluster.
 Result<GroundCluster> ReachCluster(const Ground& ground);
 // A ready, simulated cluster that is not yet reseeded. See seed_series.h.
-Result<GroundCluster> StartSimulated(const chaos::Experiment& experiment, const Ground& ground, uint64_t seed);
+Result<GroundCluster> StartSimulated(const Experiment& experiment, const Ground& ground, uint64_t seed);
 // Ready, or the reason why it is not.
-Result<GroundCluster> MakeCluster(const chaos::Experiment& experiment, const Ground& ground, uint64_t seed);
+Result<GroundCluster> MakeCluster(const Experiment& experiment, const Ground& ground, uint64_t seed);
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

@@ -13,10 +13,10 @@
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
 using chaos::Experiment;
-using chaos::interop::GivenTargets;
+using interop::GivenTargets;
 
 namespace {
 
@@ -24,13 +24,13 @@ namespace {
 void HideSecretsOf(std::string_view text) {
   const auto documents = api::ParseYamlDocuments(text);
   for (const api::Value& document : documents.ok() ? *documents : std::vector<api::Value>()) {
-    HideSecretsIn(document);
-    HideSettingsIn(document["spec"].is_object() ? document["spec"].Without("objects") : api::Value());
+    fixtures::HideSecretsIn(document);
+    fixtures::HideSettingsIn(document["spec"].is_object() ? document["spec"].Without("objects") : api::Value());
   }
 }
 
 Result<ExperimentFile> ParseExperimentFile(std::string_view text, const GivenTargets& given) {
-  const auto translation = chaos::interop::Translate(text, given);
+  const auto translation = interop::Translate(text, given);
   if (!translation.ok()) return translation.status();
   if (!*translation && !given.empty()) {
     return Status(Code::kInvalidArgument,
@@ -51,15 +51,15 @@ Result<ExperimentFile> ParseExperimentFile(std::string_view text, const GivenTar
 Result<ExperimentFile> ReadExperimentFile(const std::string& name, const GivenTargets& given) {
   std::error_code error;
   if (!std::filesystem::exists(name, error) || std::filesystem::is_directory(name, error)) {
-    const std::string_view text = chaos::LibraryText(name);
+    const std::string_view text = LibraryText(name);
     if (!text.empty()) return ParseExperimentFile(text, given);
     std::vector<std::string> names;
-    for (const auto& experiment : chaos::Library()) names.emplace_back(experiment.first);
-    const std::string suggestion = DidYouMean(name, names);
+    for (const auto& experiment : Library()) names.emplace_back(experiment.first);
+    const std::string suggestion = fixtures::DidYouMean(name, names);
     return Status(Code::kNotFound, "no file " + Quote(name) + ", and no library experiment has this name" +
                                        (suggestion.empty() ? "; see `kubeproof chaos library`" : suggestion));
   }
-  const Result<std::string> text = ReadText(name);
+  const Result<std::string> text = fixtures::ReadText(name);
   if (!text.ok()) return text.status();
   HideSecretsOf(*text);
   Result<ExperimentFile> file = ParseExperimentFile(*text, given);
@@ -76,8 +76,8 @@ Result<Experiment> ReadExperiment(const std::string& name, const GivenTargets& g
 
 Result<Experiment> WithOnlyFaults(const std::vector<std::string>& names, const Experiment& experiment) {
   std::vector<std::string> known;
-  std::vector<chaos::PlannedBreak> kept;
-  for (const chaos::PlannedBreak& fault : experiment.faults) {
+  std::vector<PlannedBreak> kept;
+  for (const PlannedBreak& fault : experiment.faults) {
     known.push_back(fault.name);
     if (std::ranges::count(names, fault.name) + std::ranges::count(names, fault.fault()) > 0) kept.push_back(fault);
   }
@@ -107,4 +107,4 @@ std::vector<std::string> CheckObjectFields(const Experiment& experiment) {
   return messages;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

@@ -24,7 +24,7 @@ Result<OpenRun> OpenJournalOfPod(fixtures::Cluster& cluster, const std::string& 
   return owner.ok() ? OpenJournal(cluster, *owner, id) : owner.status();
 }
 
-GuardedTraffic::GuardedTraffic(fixtures::Cluster& cluster, const cli::Ground& ground, const TrafficRoute& route,
+GuardedTraffic::GuardedTraffic(fixtures::Cluster& cluster, const Ground& ground, const TrafficRoute& route,
                                Duration lifetime, const std::vector<std::string>& avoided_nodes)
     : cluster_(cluster),
       avoided_nodes_(avoided_nodes),
@@ -32,7 +32,7 @@ GuardedTraffic::GuardedTraffic(fixtures::Cluster& cluster, const cli::Ground& gr
       guard_(ground, id_, route.spec.ns),
       pod_(cluster, route, {"kubeproof-traffic-" + id_, "kubeproof-traffic-" + id_, lifetime, avoided_nodes},
            [this] { return !stopped_by_.empty(); }),
-      stop_(cluster, cli::LocalRun::StoppedBy, [this](const std::string& who) { stopped_by_ = who; }) {}
+      stop_(cluster, LocalRun::StoppedBy, [this](const std::string& who) { stopped_by_ = who; }) {}
 
 Status GuardedTraffic::Start(const std::string& name, const std::vector<Objective>& objectives,
                              const ReadVariable& variable) {

@@ -19,7 +19,7 @@ Result<OpenRun> OpenJournalOfPod(fixtures::Cluster& cluster, const std::string& 
 
 class GuardedTraffic {
  public:
-  GuardedTraffic(fixtures::Cluster& cluster, const cli::Ground& ground, const TrafficRoute& route, Duration lifetime,
+  GuardedTraffic(fixtures::Cluster& cluster, const Ground& ground, const TrafficRoute& route, Duration lifetime,
                  const std::vector<std::string>& avoided_nodes);
 
   // `chaos stop` knows the traffic by `name`.

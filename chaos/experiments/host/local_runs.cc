@@ -16,7 +16,7 @@
 #include "fixtures/host/files/whole_file.h"
 #include "reference/base/check.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 namespace {
 
 // Shared with child processes, which run experiments for this one and are asked with it.
@@ -32,7 +32,7 @@ volatile std::sig_atomic_t* SharedFlag() {
 
 // A folder of this user's, or why there is none that could be trusted.
 Result<std::string> RegisterFolder() {
-  const std::string own = Variable("XDG_RUNTIME_DIR");
+  const std::string own = fixtures::Variable("XDG_RUNTIME_DIR");
   const std::string folder =
       own.empty() ? "/tmp/kubeproof-chaos-" + std::to_string(getuid()) : own + "/kubeproof-chaos";
   struct stat found {};
@@ -62,7 +62,7 @@ LocalRun::LocalRun(const std::string& experiment) {
   const auto folder = RegisterFolder();
   if (!folder.ok()) return;  // it can still be stopped by Ctrl-C
   file_ = *folder + "/" + std::to_string(getpid());
-  if (!WriteFile(file_, experiment).ok()) return;
+  if (!fixtures::WriteFile(file_, experiment).ok()) return;
   lock_ = open(file_.c_str(), O_RDWR | O_CLOEXEC);
   struct flock lock = Whole(F_WRLCK);
   if (lock_ >= 0) fcntl(lock_, F_SETLK, &lock);
@@ -95,7 +95,7 @@ Result<std::vector<std::string>> StopLocalRuns(const std::vector<std::string>& e
       unlink(path.c_str());  // of one that was killed
       continue;
     }
-    const std::string name = ReadFile(path).ok() ? *ReadFile(path) : "";
+    const std::string name = fixtures::ReadFile(path).ok() ? *fixtures::ReadFile(path) : "";
     const bool is_meant = experiments.empty() || std::ranges::find(experiments, name) != experiments.end();
     if (is_meant && kill(lock.l_pid, SIGTERM) == 0) stopped.push_back(name);
   }
@@ -110,4 +110,4 @@ std::string UserAndMachine() {
   return (user == nullptr ? std::to_string(getuid()) : user->pw_name) + std::string(" of ") + machine;
 }
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

@@ -7,7 +7,7 @@
 
 #include "reference/base/status.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
 // This process runs an experiment as long as this lives. The first Ctrl-C, SIGTERM or `chaos stop` asks it to end; the
 // second one ends it at once.
@@ -32,4 +32,4 @@ Result<std::vector<std::string>> StopLocalRuns(const std::vector<std::string>& e
 // "jane of laptop"
 std::string UserAndMachine();
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

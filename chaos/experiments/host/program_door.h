@@ -8,18 +8,18 @@
 #include "fixtures/backends/cluster/cluster.h"
 #include "fixtures/injection/disks/guarded_folder.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
 class ProgramDoor {
  public:
   // With the rights of the cluster's own client. Both must outlive it.
-  static Result<std::unique_ptr<ProgramDoor>> Open(fixtures::Cluster& cluster, chaos::BrokenApi& broken);
+  static Result<std::unique_ptr<ProgramDoor>> Open(fixtures::Cluster& cluster, BrokenApi& broken);
   // A file, for as long as this lives.
   std::string kubeconfig() const { return folder_->path() + "/kubeconfig"; }
 
  private:
   std::unique_ptr<fixtures::GuardedFolder> folder_;
-  std::unique_ptr<chaos::ApiDoor> door_;
+  std::unique_ptr<ApiDoor> door_;
 };
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

@@ -26,8 +26,7 @@ void CleanUpRun(fixtures::Cluster& cluster, const OpenRun& run, fixtures::RunSta
 
 }  // namespace
 
-Result<std::vector<OpenRun>> FindOpenRuns(fixtures::Cluster& cluster, const cli::Ground& ground,
-                                          const std::string& id) {
+Result<std::vector<OpenRun>> FindOpenRuns(fixtures::Cluster& cluster, const Ground& ground, const std::string& id) {
   auto runs = OpenRuns(cluster, ground.ns, id);
   if (runs.status().code() == Code::kPermissionDenied) return OpenRuns(cluster, NamespaceOf(ground), id);
   if (runs.ok() && !ground.ns.empty() && id.empty())
@@ -35,11 +34,11 @@ Result<std::vector<OpenRun>> FindOpenRuns(fixtures::Cluster& cluster, const cli:
   return runs;
 }
 
-bool IsTrusted(const OpenRun& run, const cli::Ground& ground) {
+bool IsTrusted(const OpenRun& run, const Ground& ground) {
   return run.ns == "default" || run.ns == NamespaceOf(ground);
 }
 
-Status CleanUpRuns(fixtures::Cluster& cluster, const cli::Ground& ground, const CleanupOptions& options) {
+Status CleanUpRuns(fixtures::Cluster& cluster, const Ground& ground, const CleanupOptions& options) {
   const auto runs = FindOpenRuns(cluster, ground, options.run_id);
   if (!runs.ok()) return runs.status();
   std::vector<OpenRun> trusted;
@@ -60,7 +59,7 @@ Status CleanUpRuns(fixtures::Cluster& cluster, const cli::Ground& ground, const 
 }
 
 Result<bool> StopRun(fixtures::Cluster& cluster, const OpenRun& run) {
-  if (Status asked = AskToStop(cluster, run, cli::UserAndMachine()); !asked.ok()) return asked;
+  if (Status asked = AskToStop(cluster, run, UserAndMachine()); !asked.ok()) return asked;
   return PollCluster(cluster, 1min, [&] {
     const auto runs = OpenRuns(cluster, run.ns, run.number);
     return runs.ok() && runs->empty();

@@ -11,11 +11,10 @@
 namespace kp::chaos {
 
 // Returns the open runs of `ground.ns`, or all that the user can see if that is empty. An `id` selects one run.
-Result<std::vector<OpenRun>> FindOpenRuns(fixtures::Cluster& cluster, const cli::Ground& ground,
-                                          const std::string& id = "");
+Result<std::vector<OpenRun>> FindOpenRuns(fixtures::Cluster& cluster, const Ground& ground, const std::string& id = "");
 
 // Whoever can write a journal decides what its undoing deletes, so the user must have chosen its namespace.
-bool IsTrusted(const OpenRun& run, const cli::Ground& ground);
+bool IsTrusted(const OpenRun& run, const Ground& ground);
 
 enum class RunCleanup : unsigned char { kUndone, kInProgress, kWithoutLease, kNotTrusted };
 
@@ -28,7 +27,7 @@ struct CleanupOptions {
 
 // Undoes the open runs whose Leases expire, and records them as interrupted. Both callbacks must be set. The result is
 // an error if the runs or their Leases cannot be read.
-Status CleanUpRuns(fixtures::Cluster& cluster, const cli::Ground& ground, const CleanupOptions& options);
+Status CleanUpRuns(fixtures::Cluster& cluster, const Ground& ground, const CleanupOptions& options);
 
 // Asks the run's process to stop, and waits a minute for it to undo everything. Returns false if it has not.
 Result<bool> StopRun(fixtures::Cluster& cluster, const OpenRun& run);

@@ -3,9 +3,9 @@
 #include "fixtures/backends/simulated/sim_cluster.h"
 #include "reference/runtime/posix/heap.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
-std::optional<uint64_t> SharedStartOf(const chaos::Experiment& experiment, uint64_t seed) {
+std::optional<uint64_t> SharedStartOf(const Experiment& experiment, uint64_t seed) {
   // A short series would save little, and covers more if each seed has its own start.
   constexpr uint64_t kFirstShared = 32;
   constexpr uint64_t kGroup = 16;
@@ -33,7 +33,7 @@ size_t RunSeeds(const SeedSeries& series, const SeedWork& work,
     dynamic_cast<fixtures::SimCluster&>(*started->cluster).Reseed(seed);
     return work(seed, *started);
   };
-  return RunUntilFailure(series.count, run, on_result, {key, prepare}, series.workers);
+  return fixtures::RunUntilFailure(series.count, run, on_result, {key, prepare}, series.workers);
 }
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

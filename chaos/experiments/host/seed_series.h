@@ -9,17 +9,17 @@
 #include "chaos/experiments/host/experiment_cluster.h"
 #include "fixtures/host/processes/job_pool.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 
 // The seed with which the cluster of `seed` starts, or nothing if it has its own start.
-std::optional<uint64_t> SharedStartOf(const chaos::Experiment& experiment, uint64_t seed);
+std::optional<uint64_t> SharedStartOf(const Experiment& experiment, uint64_t seed);
 
 struct SeedSeries {
-  const chaos::Experiment& experiment;
+  const Experiment& experiment;
   const Ground& ground;
   uint64_t first = 1;
   size_t count = 1;
-  int workers = Cores();
+  int workers = fixtures::Cores();
 };
 
 using SeedWork = std::function<std::string(uint64_t seed, GroundCluster& ground)>;
@@ -29,4 +29,4 @@ using SeedWork = std::function<std::string(uint64_t seed, GroundCluster& ground)
 size_t RunSeeds(const SeedSeries& series, const SeedWork& work,
                 const std::function<void(const std::string&)>& on_result);
 
-}  // namespace kp::cli
+}  // namespace kp::chaos

@@ -8,7 +8,7 @@
 #include "chaos/faults/store_admin.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
 
-namespace kp::cli {
+namespace kp::chaos {
 namespace {
 
 const chaos::Experiment kExperiment = *chaos::Experiment::Parse(R"(
@@ -22,7 +22,7 @@ spec:
 )");
 
 int LeaderOf(fixtures::Cluster& cluster) {
-  chaos::StoreAdmin admin(cluster);
+  StoreAdmin admin(cluster);
   std::optional<int> leader;
   admin.FindLeader([&](int found) { leader = found; });
   EXPECT_TRUE(cluster.Pump([&] { return leader.has_value(); }, 60s));
@@ -64,4 +64,4 @@ TEST(SeedSeries, SeedsOfOneStartHaveDifferentLeadersAndSuccessors) {
 }
 
 }  // namespace
-}  // namespace kp::cli
+}  // namespace kp::chaos

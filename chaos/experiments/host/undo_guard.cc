@@ -18,7 +18,7 @@ namespace {
 
 constexpr char kAllIsUndone = '.';
 
-void UndoOrphanedRun(const cli::Ground& ground, const std::string& run_id) {
+void UndoOrphanedRun(const Ground& ground, const std::string& run_id) {
   const auto say = [](const std::string& text) { std::fprintf(stderr, "kubeproof chaos: %s\n", text.c_str()); };
   const auto on_run = [&](const OpenRun& run, const Result<RunCleanup>& cleanup) {
     say(cleanup.ok() ? run.experiment.name + ", begun " + run.started + ": undone" : cleanup.status().message());
@@ -30,7 +30,7 @@ void UndoOrphanedRun(const cli::Ground& ground, const std::string& run_id) {
 }
 
 // Not in the group of the terminal, whose Ctrl-C ends its parent.
-[[noreturn]] void Guard(int line, const cli::Ground& ground, const std::string& run_id) {
+[[noreturn]] void Guard(int line, const Ground& ground, const std::string& run_id) {
   setsid();
   // It must not keep the parent's connections open, nor the line of an earlier guard.
   line = dup2(line, STDERR_FILENO + 1);
@@ -45,7 +45,7 @@ void UndoOrphanedRun(const cli::Ground& ground, const std::string& run_id) {
 
 }  // namespace
 
-UndoGuard::UndoGuard(const cli::Ground& ground, const std::string& run_id, const std::string& ns) {
+UndoGuard::UndoGuard(const Ground& ground, const std::string& run_id, const std::string& ns) {
   int ends[2];
   CHECK(pipe2(ends, O_CLOEXEC) == 0) << "pipe: " << std::strerror(errno);
   std::fflush(nullptr);  // or both would print it

@@ -10,7 +10,7 @@ namespace kp::chaos {
 class UndoGuard {
  public:
   // Forks a process that waits for the end of this one, and then undoes the run whose journal is in `ns` or in default.
-  UndoGuard(const cli::Ground& ground, const std::string& run_id, const std::string& ns);
+  UndoGuard(const Ground& ground, const std::string& run_id, const std::string& ns);
   // All is undone: the guard goes.
   ~UndoGuard();
   UndoGuard(const UndoGuard&) = delete;

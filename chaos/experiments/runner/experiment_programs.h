@@ -23,7 +23,7 @@ class ExperimentPrograms {
       if (children_[i] && children_[i]->Running()) continue;
       std::vector<std::string> words = {"KUBECONFIG=" + kubeconfig_};
       words.insert(words.end(), programs_[i].command.begin(), programs_[i].command.end());
-      const Result<std::string> log = cli::NewPrivateLog();
+      const Result<std::string> log = fixtures::NewPrivateLog();
       logs_[i] = log.ok() ? *log : "/dev/null";
       auto child = fixtures::ChildProcess::Start("/usr/bin/env", words, {.output_file = logs_[i]});
       if (!child.ok()) return {child.status().code(), programs_[i].name + ": " + child.status().message()};

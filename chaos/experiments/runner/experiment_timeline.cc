@@ -70,7 +70,7 @@ void ExperimentTimeline::WatchWarnings(fixtures::Cluster& cluster, const std::st
     const std::string text = object + ": " + event["message"].str();
     const bool is_foreign = is_shared && (ns.empty() || about["namespace"].AsString() != ns);
     if (is_foreign) foreign_warnings_.AddLine(event["reason"].str() + " " + text);
-    Add(env.Now(), "warnings", event["reason"].str(), is_foreign ? object : cli::RedactedExcerpt(text));
+    Add(env.Now(), "warnings", event["reason"].str(), is_foreign ? object : fixtures::RedactedExcerpt(text));
   });
   warnings_->Start();
 }

@@ -42,7 +42,7 @@ class ExperimentTimeline {
   const Time start_;
   std::vector<reports::TimelineEntry> entries_;
   std::unique_ptr<client::Informer> warnings_;
-  cli::PrivateText foreign_warnings_;
+  fixtures::PrivateText foreign_warnings_;
 };
 
 }  // namespace kp::chaos

@@ -140,7 +140,7 @@ void UpgradeChecks::AwaitTest() {
   } else {
     const Result<std::string> output = cluster_.env().disk().ReadAll(test_.log);
     broken_.push_back({kTestName, "exits with " + std::to_string(child_->ExitCode()), started_,
-                       output.ok() ? LastLines(cli::RedactedExcerpt(*output)) : "", kTestFails});
+                       output.ok() ? LastLines(fixtures::RedactedExcerpt(*output)) : "", kTestFails});
     run_.timeline.Add(cluster_.env().Now(), kTestName, kFails, broken_.back().why);
   }
   child_.reset();

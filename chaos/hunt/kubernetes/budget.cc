@@ -8,9 +8,10 @@ std::string FindExcess(const Budget& budget, const std::string& directory) {
   const auto more_than = [](auto limit, const char* what) {
     return "the cluster used more than " + std::to_string(limit) + what;
   };
-  if (cli::ClusterProcesses() > budget.processes) return more_than(budget.processes, " processes");
-  if (cli::ClusterMegabytes() > budget.memory_megabytes) return more_than(budget.memory_megabytes, " MB of memory");
-  if (cli::DirectoryMegabytes(directory) > budget.disk_megabytes)
+  if (fixtures::ClusterProcesses() > budget.processes) return more_than(budget.processes, " processes");
+  if (fixtures::ClusterMegabytes() > budget.memory_megabytes)
+    return more_than(budget.memory_megabytes, " MB of memory");
+  if (fixtures::DirectoryMegabytes(directory) > budget.disk_megabytes)
     return more_than(budget.disk_megabytes, " MB of disk space");
   return "";
 }

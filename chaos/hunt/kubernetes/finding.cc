@@ -178,7 +178,7 @@ Status WriteFinding(const std::string& directory, const Reproducer& finding, con
                        replay_command + "\n\nOr with kubectl, in this directory:\n\n```sh\n" + AsScript(finding.trial) +
                        "```\n\ntimeline.txt lists every change of an object.\n";
   for (const auto& [name, text] : files) {
-    if (Status written = cli::WriteFile((std::filesystem::path(directory) / name).string(), text); !written.ok())
+    if (Status written = fixtures::WriteFile((std::filesystem::path(directory) / name).string(), text); !written.ok())
       return written;
   }
   return Status::Ok();

@@ -63,7 +63,7 @@ Result<std::vector<Reproducer>> LoadFindings(const std::string& name) {
     if (known != KnownFindings().end()) return std::vector{*known};
   }
   const std::string path = std::filesystem::is_directory(name, error) ? name + "/finding.yaml" : name;
-  const Result<std::string> text = cli::ReadText(path);
+  const Result<std::string> text = fixtures::ReadText(path);
   if (!text.ok()) return Status(Code::kNotFound, text.status().message() + "; --list prints the known findings");
   const Result<Reproducer> finding = ParseFinding(*text);
   if (!finding.ok()) return Status(Code::kInvalidArgument, path + ": " + finding.status().message());

@@ -14,18 +14,18 @@ constexpr char kLedgerFile[] = "search.json";
 
 Result<Ledger> ReadLedger(const std::string& directory, const std::string& settings, Migration migration) {
   const std::string path = directory + "/" + kLedgerFile;
-  const Result<std::string> text = cli::ReadText(path);
+  const Result<std::string> text = fixtures::ReadText(path);
   if (!text.ok()) return text.status();
   Result<Ledger> ledger = ParseLedger(*text, migration);
   if (!ledger.ok()) return Status(Code::kInvalidArgument, path + ": " + ledger.status().message());
-  if (cli::MayBeSameCommand(ledger->settings, settings)) return ledger;
+  if (fixtures::MayBeSameCommand(ledger->settings, settings)) return ledger;
   return Status(Code::kInvalidArgument, path + " is from another search: " + Quote(ledger->settings));
 }
 
 }  // namespace
 
 Result<Ledger> LoadLedger(const std::string& directory, const std::string& settings, Migration migration) {
-  for (const std::string& run : cli::RunsToResume(directory)) {
+  for (const std::string& run : reports::RunsToResume(directory)) {
     if (Result<Ledger> ledger = ReadLedger(run, settings, migration); ledger.ok()) return ledger;
   }
   return ReadLedger(directory, settings, migration);

@@ -43,7 +43,7 @@ std::string ReplayCommand(const Replay& replay) {
   words.insert(words.end(), foreign, end);
   const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + reports::ShellWord(ActiveMutant()) + " ";
   return "kubeproof " + mutant + replay.command +
-         (words.empty() ? "" : " " + reports::ShellLine(cli::PublicArguments(words)));
+         (words.empty() ? "" : " " + reports::ShellLine(fixtures::PublicArguments(words)));
 }
 
 }  // namespace kp::search

@@ -23,7 +23,7 @@ Result<RunDirectory> RunDirectory::Open(const std::string& path) {
   fs::create_directories(path, error);
   if (error) return Status(Code::kInvalidArgument, "cannot create " + path + ": " + error.message());
   if (access(path.c_str(), W_OK) != 0) return Status(Code::kInvalidArgument, "cannot write to " + path);
-  if (Status kept = cli::SetAsideOtherRun(path); !kept.ok()) return kept;
+  if (Status kept = reports::SetAsideOtherRun(path); !kept.ok()) return kept;
   RunDirectory directory;
   directory.path_ = path;
   return directory;
@@ -32,10 +32,10 @@ Result<RunDirectory> RunDirectory::Open(const std::string& path) {
 Status RunDirectory::Save(const std::string& name, const std::string& text) const {
   if (path_.empty()) return Status::Ok();
   const std::string path = path_ + "/" + name;
-  if (Status kept = cli::SetAsideUsersFile(path); !kept.ok()) return kept;
+  if (Status kept = reports::SetAsideUsersFile(path); !kept.ok()) return kept;
   // Searches that run side by side may share the directory.
   const std::string draft = path + "." + std::to_string(getpid());
-  if (Status written = cli::WriteFile(draft, cli::Redacted(text)); !written.ok()) return written;
+  if (Status written = fixtures::WriteFile(draft, fixtures::Redacted(text)); !written.ok()) return written;
   std::error_code error;
   fs::rename(draft, path, error);
   return error ? Status(Code::kUnavailable, "cannot write " + path + ": " + error.message()) : Status::Ok();
@@ -49,11 +49,11 @@ Status RunDirectory::SaveAll(const std::string& name, const std::map<std::string
   const auto exists = [&](const auto& file) { return fs::exists(directory / file.first, error); };
   const bool is_of_earlier_search = std::ranges::all_of(files, exists);
   for (const auto& [file, text] : files) {
-    if (!is_of_earlier_search && fs::exists(directory / file, error) && cli::RenameToOriginal(directory / file)) {
+    if (!is_of_earlier_search && fs::exists(directory / file, error) && fixtures::RenameToOriginal(directory / file)) {
       return {Code::kPermissionDenied, "cannot rename " + (directory / file).string()};
     }
     fs::create_directories((directory / file).parent_path(), error);
-    if (Status written = cli::WriteFile((directory / file).string(), cli::Redacted(text)); !written.ok())
+    if (Status written = fixtures::WriteFile((directory / file).string(), fixtures::Redacted(text)); !written.ok())
       return written;
   }
   return Status::Ok();

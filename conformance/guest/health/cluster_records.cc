@@ -141,7 +141,7 @@ void ReadEvents(Examination& exam) {
     exam.Warn({"events",
                "recent Event " + last["reason"].str() + " for " + last["involvedObject"]["kind"].str() + " " +
                    Enumerate(names, 3),
-               {"its message: " + cli::PrivateText(last["message"].str() + "\n").Reference("events.log")}});
+               {"its message: " + fixtures::PrivateText(last["message"].str() + "\n").Reference("events.log")}});
   }
 }
 

@@ -212,9 +212,9 @@ std::string LatestWarning(const std::vector<Value>& events) {
   return found == events.rend() ? "" : (*found)["message"].str();
 }
 
-cli::PrivateText RecentErrorsOf(Examination& exam, const Value& pod) {
+fixtures::PrivateText RecentErrorsOf(Examination& exam, const Value& pod) {
   const LogQuery errors{.container = pod["spec"]["containers"][0]["name"].str(), .only_errors = true};
-  return cli::PrivateText(Join(LastLogLines(exam, pod, errors), "\n"));
+  return fixtures::PrivateText(Join(LastLogLines(exam, pod, errors), "\n"));
 }
 
 Evidence EvidenceOfPod(Examination& exam, const Value& pod) {
@@ -223,15 +223,15 @@ Evidence EvidenceOfPod(Examination& exam, const Value& pod) {
       Describe(pod, warnings, [&](const std::string& container) { return LastLogLines(exam, pod, {container}); });
   if (pod["metadata"]["namespace"].AsString() == exam.site().ns) {
     // Admission may have added containers.
-    for (std::string& line : whole.lines) line = cli::RedactedExcerpt(line);
-    return {cli::RedactedExcerpt(whole.cause), whole.lines};
+    for (std::string& line : whole.lines) line = fixtures::RedactedExcerpt(line);
+    return {fixtures::RedactedExcerpt(whole.cause), whole.lines};
   }
   std::vector<Value> reasons(warnings.size());
   std::ranges::transform(warnings, reasons.begin(), WithoutMessages);
   Evidence shown = Describe(WithoutMessages(pod), reasons, [](const std::string&) { return Lines(); });
   if (shown.cause.empty() && !reasons.empty()) shown.cause = reasons.back()["reason"].str();
   if (whole.lines != shown.lines || whole.cause != shown.cause) {
-    const cli::PrivateText text(Join(whole.lines, "\n") + "\ncause: " + whole.cause + "\n");
+    const fixtures::PrivateText text(Join(whole.lines, "\n") + "\ncause: " + whole.cause + "\n");
     shown.lines.push_back("its log and messages: " + text.Reference("pod.log"));
   }
   return shown;

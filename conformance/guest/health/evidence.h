@@ -35,7 +35,7 @@ const api::Value& TimeOfEvent(const api::Value& event);
 std::string LatestWarning(const std::vector<api::Value>& events);
 
 // The recent errors in the log of the pod's first container, except for those from its start-up if it went on running.
-cli::PrivateText RecentErrorsOf(Examination& exam, const api::Value& pod);
+fixtures::PrivateText RecentErrorsOf(Examination& exam, const api::Value& pod);
 
 Evidence EvidenceOfPod(Examination& exam, const api::Value& pod);
 

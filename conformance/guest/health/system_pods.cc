@@ -160,7 +160,8 @@ class SystemPods {
         cause = LatestWarning(EventsOf(exam_, workload["metadata"]["namespace"].str(), NameOf(workload)));
       const std::string name = kind.plural + "/" + FullName(workload);
       std::vector<std::string> details;
-      if (!cause.empty()) details = {"the controller's message: " + cli::PrivateText(cause).Reference("events.log")};
+      if (!cause.empty())
+        details = {"the controller's message: " + fixtures::PrivateText(cause).Reference("events.log")};
       if (IsCritical(workload["spec"]["template"]["spec"])) {
         exam_.Fail({"system-pods", "critical pods are not created for", name, "", details});
       } else {
@@ -191,7 +192,7 @@ std::vector<std::string> RecordsOf(Examination& exam, const Program& program, co
   }
   pods.resize(std::min<size_t>(pods.size(), 2));
   for (const Value& pod : pods) {
-    if (const cli::PrivateText errors = RecentErrorsOf(exam, pod); !errors.empty())
+    if (const fixtures::PrivateText errors = RecentErrorsOf(exam, pod); !errors.empty())
       lines.push_back("errors in the log of " + NameOf(pod) + ": " + errors.Reference("errors.log"));
   }
   return lines;

@@ -21,9 +21,10 @@ namespace {
 
 constexpr std::string_view kCompare = "conform compare";
 
-class ComparisonPrinter final : public ComparisonObserver {
+class ComparisonPrinter final : public conformance::ComparisonObserver {
  public:
-  ComparisonPrinter(runtime::posix::PosixEnv& env, const CompareOptions& options, const ComparisonOptions& comparison)
+  ComparisonPrinter(runtime::posix::PosixEnv& env, const CompareOptions& options,
+                    const conformance::ComparisonOptions& comparison)
       : env_(env), options_(options), comparison_(comparison), progress_(isatty(STDERR_FILENO) != 0, env.Now()) {
     // The first signal ends the comparison in order; the next does not wait for servers.
     env.HandleSignals(
@@ -55,12 +56,12 @@ class ComparisonPrinter final : public ComparisonObserver {
  private:
   runtime::posix::PosixEnv& env_;
   const CompareOptions& options_;
-  const ComparisonOptions& comparison_;
-  Progress progress_;
+  const conformance::ComparisonOptions& comparison_;
+  conformance::Progress progress_;
   bool is_interrupted_ = false;
 };
 
-int ShowComparison(const CompareOptions& options, const ComparisonOptions& comparison) {
+int ShowComparison(const CompareOptions& options, const conformance::ComparisonOptions& comparison) {
   const std::string action = "compare " + comparison.servers[0].name + " with " + comparison.servers[1].name;
   if (options.fields) {
     std::vector<std::string> objects;
@@ -87,12 +88,13 @@ int RunCompare(int argc, char** argv) {
   const auto clusters = StartReleases(*options);
   if (!clusters.ok()) return Complain(kCompare, clusters.status().message(), kEnvironment);
   runtime::posix::PosixEnv env(PosixOptionsOf({.name = "compare", .log_level = "error"}));
-  const Result<ComparisonOptions> comparison = ReadComparisonOptions(env.disk(), *options, env.Wall());
+  const Result<conformance::ComparisonOptions> comparison = ReadComparisonOptions(env.disk(), *options, env.Wall());
   if (!comparison.ok()) return Complain(kCompare, comparison.status().message(), kUsage);
   if (options->dry_run) return ShowComparison(*options, *comparison);
 
   ComparisonPrinter printer(env, *options, *comparison);
-  Result<ComparisonResult> result = CompareServers(env, *comparison, AcceptedFindings(), std::move(run), printer);
+  Result<conformance::ComparisonResult> result =
+      conformance::CompareServers(env, *comparison, AcceptedFindings(), std::move(run), printer);
   const Status error = result.status();
   if (error.code() == Code::kInvalidArgument) return Complain(kCompare, "--field: " + error.message(), kUsage);
   if (!error.ok()) return Complain(kCompare, error.message(), kEnvironment);

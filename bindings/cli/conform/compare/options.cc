@@ -17,12 +17,12 @@ namespace kp::cli {
 namespace {
 
 Result<std::string> Text(runtime::Disk& disk, const std::string& path) {
-  return path.empty() ? Result<std::string>(std::string()) : ReadTextFrom(disk, path);
+  return path.empty() ? Result<std::string>(std::string()) : fixtures::ReadTextFrom(disk, path);
 }
 
 Status Invalid(const std::string& what) { return {Code::kInvalidArgument, what}; }
 
-Status CheckOnly(const CompareOptions& options, SequenceOptions& inputs) {
+Status CheckOnly(const CompareOptions& options, conformance::SequenceOptions& inputs) {
   // A drawn sequence ends with a list of what is there.
   const size_t size = options.requests.empty() ? static_cast<size_t>(options.steps) + 1 : inputs.sequence.size();
   for (const std::string& word : options.only) {
@@ -69,8 +69,8 @@ Status RefuseIdleFlags(const Flags& parser, const CompareOptions& options) {
 // The documents of a manifest file, with a List replaced by its items.
 Result<std::vector<api::Value>> ReadObjects(runtime::Disk& disk, const std::string& file) {
   const Result<std::string> text = Text(disk, file);
-  const Result<std::vector<api::Value>> documents = text.ok() ? ObjectsIn(*text) : text.status();
-  if (!documents.ok()) return Invalid(AboutFile(file, documents.status()));
+  const Result<std::vector<api::Value>> documents = text.ok() ? fixtures::ObjectsIn(*text) : text.status();
+  if (!documents.ok()) return Invalid(conformance::AboutFile(file, documents.status()));
   std::vector<api::Value> objects;
   for (const api::Value& object : *documents) {
     if (object["apiVersion"].AsString().empty() || object["kind"].AsString().empty() ||
@@ -163,8 +163,9 @@ Result<CompareOptions> ParseCompareOptions(int argc, char** argv) {
   return options;
 }
 
-Result<ComparisonOptions> ReadComparisonOptions(runtime::Disk& disk, const CompareOptions& options, WallTime now) {
-  ComparisonOptions comparison{
+Result<conformance::ComparisonOptions> ReadComparisonOptions(runtime::Disk& disk, const CompareOptions& options,
+                                                             WallTime now) {
+  conformance::ComparisonOptions comparison{
       .sequences = {.kinds = options.kind, .seed = options.seed, .seeds = options.seeds, .steps = options.steps}};
   for (size_t side : {0, 1}) {
     const std::string& file = options.kubeconfigs[side];
@@ -175,9 +176,12 @@ Result<ComparisonOptions> ReadComparisonOptions(runtime::Disk& disk, const Compa
                                 .context = context,
                                 .is_temporary = !started.empty()};
   }
-  const auto about = [](const std::string& file, const Status& status) { return Invalid(AboutFile(file, status)); };
+  const auto about = [](const std::string& file, const Status& status) {
+    return Invalid(conformance::AboutFile(file, status));
+  };
   const Result<std::string> yaml = Text(disk, options.known);
-  Result<KnownDifferences> known = yaml.ok() ? ParseKnownDifferences(*yaml, now) : yaml.status();
+  Result<conformance::KnownDifferences> known =
+      yaml.ok() ? conformance::ParseKnownDifferences(*yaml, now) : yaml.status();
   if (!known.ok()) return about(options.known, known.status());
   comparison.known = *std::move(known);
   if (options.fields) {
@@ -188,7 +192,7 @@ Result<ComparisonOptions> ReadComparisonOptions(runtime::Disk& disk, const Compa
     if (!options.field.empty()) comparison.fields.field = options.field;
     return comparison;
   }
-  SequenceOptions& inputs = comparison.sequences;
+  conformance::SequenceOptions& inputs = comparison.sequences;
   Result<std::string> manifest = Text(disk, options.manifest);
   Result<api::Value> object = manifest.ok() ? api::ParseYamlFile(*manifest) : manifest.status();
   if (!object.ok()) return about(options.manifest, object.status());

@@ -37,7 +37,8 @@ struct CompareOptions {
 Result<CompareOptions> ParseCompareOptions(int argc, char** argv);
 
 // Returns the options of the engine, with the contents of the files that the flags name.
-Result<ComparisonOptions> ReadComparisonOptions(runtime::Disk& disk, const CompareOptions& options, WallTime now);
+Result<conformance::ComparisonOptions> ReadComparisonOptions(runtime::Disk& disk, const CompareOptions& options,
+                                                             WallTime now);
 
 // The command that shows a finding again, for a shell.
 std::string CommandOf(const CompareOptions& options, const std::vector<size_t>& only,

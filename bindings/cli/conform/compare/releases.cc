@@ -17,7 +17,7 @@ Result<std::vector<std::unique_ptr<fixtures::Cluster>>> StartReleases(CompareOpt
     const bool is_kubeconfig =
         !releases.empty() && std::filesystem::exists(wanted, error) && !std::filesystem::is_directory(wanted, error);
     if (is_kubeconfig) break;
-    const Result<fixtures::StockRelease> release = FindStockRelease(wanted, fixtures::StockControlPlane());
+    const Result<fixtures::StockRelease> release = fixtures::FindStockRelease(wanted, fixtures::StockControlPlane());
     if (!release.ok()) {
       return Status(release.status().code(),
                     (releases.empty() ? "--kubernetes: " : "--with: ") + release.status().message());

@@ -46,9 +46,9 @@ const Entry* TargetOf(const Manifest& manifest, const Write& write) {
 
 // Messages about immutable fields quote the whole value. The rest of a secret could not be recognized after the cut.
 std::string Shortened(const Entry& entry, const std::string& whole) {
-  cli::Redaction settings;
-  cli::HideSettingsIn(entry.object, settings);
-  std::string message = cli::RedactedExcerpt(whole, settings);
+  fixtures::Redaction settings;
+  fixtures::HideSettingsIn(entry.object, settings);
+  std::string message = fixtures::RedactedExcerpt(whole, settings);
   if (message.size() <= kLongestMessage) return message;
   return message.substr(0, reports::CharacterStart(message, kLongestMessage / 2)) + " ... " +
          message.substr(reports::CharacterStart(message, message.size() - kLongestMessage / 2));
@@ -206,7 +206,7 @@ bool IsMisspeltKind(ReleaseCluster& cluster, const Entry& entry) {
   for (const Value& group : served["groups"].items()) {
     if (IsBuiltInGroup(group["name"].AsString())) groups.push_back(group["name"].str());
   }
-  const std::string meant = cli::ClosestName(entry.group(), groups);
+  const std::string meant = fixtures::ClosestName(entry.group(), groups);
   const std::string version = entry.object["apiVersion"].str().substr(entry.group().size());
   return !meant.empty() && cluster.ResourceOf(entry.object.With("apiVersion", meant + version)).has_value();
 }

@@ -163,7 +163,7 @@ class Selections {
       std::erase_if(miss.unmet, [&](const api::Requirement& each) { return each.Matches(labels); });
       for (const api::Requirement& each : miss.unmet)
         miss.typos +=
-            labels.Has(each.key) && !cli::ClosestName(labels[each.key].AsString(), each.values).empty() ? 1 : 0;
+            labels.Has(each.key) && !fixtures::ClosestName(labels[each.key].AsString(), each.values).empty() ? 1 : 0;
       if (group.workload->ns == ns && (best.group == nullptr || distance(miss) < distance(best))) best = miss;
     }
     return best;

@@ -17,7 +17,7 @@ constexpr size_t kLargestFile = 1 << 20;
 std::string Unpacked(const std::string& chart, const std::string& scratch) {
   if (IsDirectory(chart)) return chart;
   std::string directory = NewDirectoryIn(scratch);
-  (void)cli::OutputOrErrorOf({"tar", "-xzf", chart, "-C", directory, "--strip-components=1"});
+  (void)fixtures::OutputOrErrorOf({"tar", "-xzf", chart, "-C", directory, "--strip-components=1"});
   return directory;
 }
 

@@ -37,8 +37,8 @@ Result<Value> GivenValues(const fixtures::HelmChart& chart, const std::string& s
   if (chart.values_files.empty() && chart.settings.empty() && chart.flags.empty()) return Value::EmptyObject();
   fixtures::HelmChart echo = chart;
   echo.path = ParentOf(ParentOf(NewDirectoryIn(NewDirectoryIn(scratch) + "/templates")));
-  (void)cli::WriteFile(echo.path + "/Chart.yaml", "{apiVersion: v2, name: echo, version: 1.0.0}");
-  (void)cli::WriteFile(echo.path + "/templates/all.yaml", "items: [{{ toJson .Values }}]");
+  (void)fixtures::WriteFile(echo.path + "/Chart.yaml", "{apiVersion: v2, name: echo, version: 1.0.0}");
+  (void)fixtures::WriteFile(echo.path + "/templates/all.yaml", "items: [{{ toJson .Values }}]");
   const auto text = fixtures::RunHelm(fixtures::ChartArguments("template", "echo", echo));
   const auto echoed = text.ok() ? api::ParseYaml(*text) : text.status();
   return echoed.ok() ? (*echoed)["items"][0] : echoed;
@@ -128,7 +128,7 @@ class Explorer {
         keys.emplace_back(key.text());
       std::erase(keys, paths[i].back());
       result_.findings.push_back(UnusedValue(
-          "the given value " + NameOf(paths[i]) + " changes nothing" + cli::DidYouMean(paths[i].back(), keys),
+          "the given value " + NameOf(paths[i]) + " changes nothing" + fixtures::DidYouMean(paths[i].back(), keys),
           paths[i]));
     });
   }

@@ -119,7 +119,7 @@ void AddDependencies(const std::string& chart, const std::string& copy, const st
     std::filesystem::create_directories(place, error);
     const Value empty =
         api::Obj({{"apiVersion", "v2"}, {"name", name}, {"version", IsExact(version) ? version : "0.0.0"}});
-    (void)cli::WriteFile(place + "/Chart.yaml", api::ToYaml(empty));
+    (void)fixtures::WriteFile(place + "/Chart.yaml", api::ToYaml(empty));
   }
 }
 
@@ -149,7 +149,7 @@ std::vector<std::string> LocalDependenciesOf(const std::string& chart) {
 }
 
 Result<std::string> Fetch(const RemoteChart& chart, const Fetching& fetching) {
-  cli::HideMarkedCredentialsIn(chart.repository);
+  fixtures::HideMarkedCredentialsIn(chart.repository);
   const std::string cache = fetching.cache.empty() ? fetching.scratch : fetching.cache;
   const std::string wanted = PlaceIn(cache, chart, chart.version);
   if (IsExact(chart.version) && fixtures::IsChart(wanted)) return wanted;
@@ -161,7 +161,7 @@ Result<std::string> Fetch(const RemoteChart& chart, const Fetching& fetching) {
         IsExact(chart.version) ? wanted : PlaceIn(cache, chart, MetadataOf(*pulled)["version"].str());
     // Another audit may have been faster.
     std::filesystem::rename(*pulled, exact, error);
-    if (exact != wanted) (void)cli::WriteFile(wanted + ".resolved", FileName(exact));
+    if (exact != wanted) (void)fixtures::WriteFile(wanted + ".resolved", FileName(exact));
   }
   if (!temporary.empty() && IsDirectory(temporary)) std::filesystem::remove_all(temporary, error);
   for (const std::string& place : {wanted, Below(cache, TextOf(wanted + ".resolved"))}) {

@@ -103,7 +103,7 @@ Result<std::string> RunKustomize(const std::string& directory, bool has_charts) 
   for (std::vector<std::string> command : fixtures::KustomizeCommands(directory)) {
     command.emplace_back("--load-restrictor=LoadRestrictionsNone");
     if (has_charts) command.emplace_back("--enable-helm");
-    const auto text = cli::OutputOrErrorOf(command, {{"GIT_TERMINAL_PROMPT", "0"}});
+    const auto text = fixtures::OutputOrErrorOf(command, {{"GIT_TERMINAL_PROMPT", "0"}});
     if (text.status().code() != Code::kNotFound) return text;
   }
   return Status(Code::kUnavailable, "a kustomization needs kustomize or kubectl in the PATH");
@@ -116,7 +116,7 @@ std::string CauseOf(const std::string& error, const std::string& mirror) {
   std::string cause = start == std::string::npos ? error : error.substr(start + 7);
   if (const size_t layer = cause.rfind(kLayer); layer != std::string::npos)
     cause.erase(0, cause.find("': ", layer) + 3);
-  for (const std::string& prefix : {mirror, cli::Absolute(".") + "/"}) {
+  for (const std::string& prefix : {mirror, fixtures::Absolute(".") + "/"}) {
     for (size_t at = 0; !prefix.empty() && (at = cause.find(prefix, at)) != std::string::npos;)
       cause.erase(at, prefix.size());
   }
@@ -129,11 +129,11 @@ void Reach::Add(const std::string& path) {
   const std::string file = fixtures::KustomizationFile(path);
   if (!file.empty()) {
     manifests.insert(file);
-    if (files.insert(cli::Absolute(file)).second) AddParts(YamlOf(file), path, *this);
+    if (files.insert(fixtures::Absolute(file)).second) AddParts(YamlOf(file), path, *this);
   } else if (!IsDirectory(path)) {
-    files.insert(cli::Absolute(path));
+    files.insert(fixtures::Absolute(path));
   } else {
-    for (const std::string& each : FilesBelow(path)) files.insert(cli::Absolute(each));
+    for (const std::string& each : FilesBelow(path)) files.insert(fixtures::Absolute(each));
   }
 }
 
@@ -146,7 +146,7 @@ Result<Manifest> BuildKustomization(const std::vector<std::string>& resources, c
   if (reach.has_plugins) return Status(Code::kNotFound, "it needs a plugin of kustomize");
   if (!reach.remote.empty() && fetching.is_offline)
     return Status(Code::kNotFound, reach.remote + " cannot be fetched: " + fetching.forbidder() + " forbids it");
-  const std::string outer = cli::Absolute(NewDirectoryIn(fetching.scratch));
+  const std::string outer = fixtures::Absolute(NewDirectoryIn(fetching.scratch));
   // kustomize would put the charts that it fetches among the user's files.
   const std::string own = resources.size() == 1 ? fixtures::KustomizationFile(resources.front()) : "";
   const bool edits = !own.empty() && std::ranges::any_of(std::array{"namePrefix", "nameSuffix", "images", "components"},
@@ -156,22 +156,23 @@ Result<Manifest> BuildKustomization(const std::vector<std::string>& resources, c
       edits || (reach.has_charts && !reach.remote.empty()) ? NewDirectoryIn(fetching.scratch) : "";
   for (const std::string& file : mirror.empty() ? std::set<std::string>() : reach.files) Copy(file, mirror + file);
   if (edits)
-    (void)cli::WriteFile(mirror + cli::Absolute(own), api::ToYaml(Edited(YamlOf(own), overlay, resources.front())));
+    (void)fixtures::WriteFile(mirror + fixtures::Absolute(own),
+                              api::ToYaml(Edited(YamlOf(own), overlay, resources.front())));
   Value wrapper =
       (edits ? Value() : overlay.Without("components")).With("buildMetadata", api::Arr({"originAnnotations"}));
   const auto add = [&](std::string_view list, const std::string& path) {
-    wrapper = wrapper.With(list, wrapper[list].Append(Relative(mirror + cli::Absolute(path), outer)));
+    wrapper = wrapper.With(list, wrapper[list].Append(Relative(mirror + fixtures::Absolute(path), outer)));
   };
   for (const std::string& resource : resources) add("resources", resource);
   for (const Value& component : edits ? api::View<Value>() : overlay["components"].items())
     add("components", component.str());
-  if (Status written = cli::WriteFile(outer + "/kustomization.yaml", api::ToYaml(wrapper)); !written.ok())
+  if (Status written = fixtures::WriteFile(outer + "/kustomization.yaml", api::ToYaml(wrapper)); !written.ok())
     return Status(Code::kUnavailable, written.message());
   const auto text = RunKustomize(outer, reach.has_charts);
   if (text.status().code() == Code::kUnavailable) return text.status();
   if (!text.ok() && !reach.remote.empty())
     return Status(Code::kNotFound, "kustomize fails, perhaps because " + reach.remote + " cannot be fetched");
-  const auto objects = text.ok() ? cli::ObjectsIn(*text) : text.status();
+  const auto objects = text.ok() ? fixtures::ObjectsIn(*text) : text.status();
   if (!objects.ok())
     return Status(Code::kInvalidArgument, "kustomize fails: " + CauseOf(objects.status().message(), mirror));
   Manifest manifest;

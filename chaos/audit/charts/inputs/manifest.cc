@@ -23,8 +23,8 @@ Status AddDocument(std::string_view text, std::string_view source, const std::st
   const auto documents = api::ParseYamlDocuments(text);
   if (!documents.ok()) return {Code::kInvalidArgument, InChart(source) + ": " + documents.status().message()};
   for (const Value& document : *documents) {
-    for (const Value& object : cli::ObjectsOf(document)) {
-      cli::HideSecretsIn(object);
+    for (const Value& object : fixtures::ObjectsOf(document)) {
+      fixtures::HideSecretsIn(object);
       const Value& own = object["metadata"]["namespace"];
       if (object.is_object()) manifest.entries.push_back({object, InChart(source), own.empty() ? ns : own.str()});
     }

@@ -37,7 +37,7 @@ std::string ParentOf(const std::string& path) { return Below(path, ".."); }
 std::string FileName(const std::string& path) { return fs::path(Tidy(path)).filename(); }
 
 std::string Relative(const std::string& path, const std::string& directory) {
-  return Tidy(fs::path(cli::Absolute(path)).lexically_relative(cli::Absolute(directory)));
+  return Tidy(fs::path(fixtures::Absolute(path)).lexically_relative(fixtures::Absolute(directory)));
 }
 
 bool IsInside(const std::string& path, const std::string& directory) {
@@ -95,7 +95,7 @@ bool MatchesGlob(std::string_view pattern, std::string_view path, Star star) {
 
 Result<api::Value> ReadYaml(const std::string& file) {
   if (!Exists(file)) return api::Value();
-  const Result<std::string> text = cli::ReadText(file);
+  const Result<std::string> text = fixtures::ReadText(file);
   if (!text.ok()) return Status(Code::kInvalidArgument, text.status().message());
   const auto documents = api::ParseYamlDocuments(*text);
   if (!documents.ok()) return Status(Code::kInvalidArgument, file + ": " + documents.status().message());
@@ -108,7 +108,7 @@ api::Value YamlOf(const std::string& file) {
 }
 
 std::string TextOf(const std::string& file) {
-  const Result<std::string> bytes = cli::ReadAtMost(file, api::kLargestInput);
+  const Result<std::string> bytes = fixtures::ReadAtMost(file, api::kLargestInput);
   return bytes.ok() ? Or(api::PlainText(bytes, file), *bytes) : "";
 }
 
@@ -130,7 +130,7 @@ void Copy(const std::string& from, const std::string& to) {
 }
 
 std::string GitRootOf(const std::string& path) {
-  for (std::string root = cli::Absolute(path); root != "/"; root = ParentOf(root)) {
+  for (std::string root = fixtures::Absolute(path); root != "/"; root = ParentOf(root)) {
     if (Exists(root + "/.git")) return root;
   }
   return "";

@@ -213,7 +213,7 @@ std::string HintFor(const Manifest& manifest, const std::string& kind, const std
   for (const Entry* other : manifest.OfKind(kind)) {
     const std::string own = other->name();
     const bool is_similar =
-        own.ends_with("-" + name) || name.ends_with("-" + own) || !cli::ClosestName(name, {own}).empty();
+        own.ends_with("-" + name) || name.ends_with("-" + own) || !fixtures::ClosestName(name, {own}).empty();
     const auto uses_it = [&](const Entry& entry) { return &entry != other && Uses(entry, *other); };
     if (own != name && other->ns == ns && (is_similar || any_will_do) &&
         std::ranges::none_of(manifest.entries, uses_it))

@@ -96,7 +96,7 @@ class Sync : public Installer {
     for (Finding& finding : outcome_.findings) finding.severity = IsArgo() ? Severity::kRisk : finding.severity;
     writes_.clear();
     for (const Entry& entry : manifest_.entries) {
-      if (cli::IsPrerequisite(entry.object) && !entry.is_test()) Put(entry);
+      if (fixtures::IsPrerequisite(entry.object) && !entry.is_test()) Put(entry);
     }
     surroundings_.Prepare(manifest_);
     const std::vector<Entries> waves = WavesOf(manifest_);
@@ -120,7 +120,7 @@ class Sync : public Installer {
   void ApplyWave(Entries wave, bool is_last) {
     std::ranges::stable_sort(wave, {}, RankOf);
     for (const Entry* entry : wave) {
-      if (!cli::IsPrerequisite(entry->object)) Put(*entry);
+      if (!fixtures::IsPrerequisite(entry->object)) Put(*entry);
     }
     std::erase_if(
         wave, [&](const Entry* each) { return each->pod_template().is_null() || (is_last && each->hook().empty()); });
@@ -299,7 +299,7 @@ class Sync : public Installer {
                                 cluster_.neighbours().objects.Find(entry.kind(), entry.ns, entry.name()) != nullptr;
       if (!wanted.contains(id) && (kept == nullptr || !is_protected)) unwanted.push_back(entry);
     }
-    std::ranges::stable_sort(unwanted, {}, [](const Entry& entry) { return cli::IsPrerequisite(entry.object); });
+    std::ranges::stable_sort(unwanted, {}, [](const Entry& entry) { return fixtures::IsPrerequisite(entry.object); });
     for (const Entry& entry : unwanted) {
       applied_.erase(IdOf(entry));
       if (const auto ref = cluster_.AwaitRef(entry))

@@ -134,7 +134,7 @@ void Locate(const Release& release, Finding& finding) {
   if (location.line != 0) return;
   if (is_chart && !is_remote) location.file = Below(version.path, location.file.empty() ? "Chart.yaml" : location.file);
   if (is_remote || (release.is_declared() && location.file.empty())) location = LocationOf(release);
-  const auto text = cli::ReadText(location.file);
+  const auto text = fixtures::ReadText(location.file);
   if (text.ok() && location.line == 0) location.line = LineOf(*text, finding.object, finding.field);
   if (!text.ok() && is_chart) location.file = InArchive(location.file);
   if (finding.rule == "refused" && !finding.actual.empty()) MoveToValue(version, finding);

@@ -330,7 +330,7 @@ Findings InFilesOfRepository(const Audited& audited) {
   const std::string chart = audited.path + "/Chart.yaml";
   Findings findings = audited.life.findings;
   for (Finding& finding : findings) {
-    if (finding.location.line == 0) finding.location.file = cli::ReadFile(chart).ok() ? chart : audited.path;
+    if (finding.location.line == 0) finding.location.file = fixtures::ReadFile(chart).ok() ? chart : audited.path;
     finding.check += " of " + audited.title;
   }
   return findings;

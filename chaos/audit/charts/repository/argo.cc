@@ -158,12 +158,12 @@ class Application {
       const std::string path = Relative(file, place);
       if ((!directory["include"].empty() && !matches(directory["include"].str(), path)) ||
           matches(directory["exclude"].str(), path) ||
-          (cli::IsManifest(file) && TextOf(file).contains("+argocd:skip-file-rendering"))) {
+          (fixtures::IsManifest(file) && TextOf(file).contains("+argocd:skip-file-rendering"))) {
         source.ignored.push_back(file);
         continue;
       }
       if (file.ends_with(".jsonnet")) declared_.NotAtHand("it is written in Jsonnet");
-      if (file.ends_with(".jsonnet") || cli::IsManifest(file)) source.paths.push_back(file);
+      if (file.ends_with(".jsonnet") || fixtures::IsManifest(file)) source.paths.push_back(file);
     }
   }
 
@@ -194,7 +194,8 @@ class Application {
     for (const Value& each : options["replicas"].items())
       add("replicas", each.With("count", ParseInt(Spelled(each["count"])).value_or(1)));
     for (const Value& patch : options["patches"].items()) {
-      const auto text = patch.Has("path") ? cli::ReadText(Below(place, patch["path"].str())) : patch["patch"].str();
+      const auto text =
+          patch.Has("path") ? fixtures::ReadText(Below(place, patch["path"].str())) : patch["patch"].str();
       text.ok() ? add("patches", patch.Without("path").With("patch", *text))
                 : declared_.Unreadable(ErrorIn(entry_, text.status().message()));
     }

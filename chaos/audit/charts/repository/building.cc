@@ -39,7 +39,7 @@ std::string DigestOf(const Declared& declared) {
   const auto add = [&](const std::string& text) { digest.Add(std::to_string(text.size()) + ":" + text); };
   for (const std::string& file : FilesOf(source)) {
     add(source.remote ? FileName(file) : Relative(file, source.paths.front()));
-    add(Or(cli::ReadAtMost(file, api::kLargestInput)));
+    add(Or(fixtures::ReadAtMost(file, api::kLargestInput)));
   }
   for (const ValuesLayer& layer : source.values)
     add(layer.is_in_chart ? layer.file : TextOf(layer.file) + api::ToJson(layer.content));
@@ -142,14 +142,14 @@ class Building {
     if (!file.empty() && !Exists(file))
       return layer.is_optional ? Status::Ok()
                                : Status(Code::kInvalidArgument, "its values file " + file + " does not exist");
-    const auto text = file.empty() ? Result<std::string>("") : cli::ReadText(file);
+    const auto text = file.empty() ? Result<std::string>("") : fixtures::ReadText(file);
     if (!text.ok()) return {Code::kInvalidArgument, text.status().message()};
     const auto written = file.empty() ? layer.content : api::ParseYaml(*text);
     const bool is_encrypted = written.ok() && Decrypted(*written) != *written;
     if (is_encrypted) doubt_ = "the values in " + file + " are encrypted";
     const bool is_usable = !file.empty() && !is_encrypted;
     chart_.values_files.push_back(is_usable ? file : NewDirectoryIn(options_.fetching.scratch) + "/values.yaml");
-    return is_usable ? Status::Ok() : cli::WriteFile(chart_.values_files.back(), api::ToYaml(Decrypted(*written)));
+    return is_usable ? Status::Ok() : fixtures::WriteFile(chart_.values_files.back(), api::ToYaml(Decrypted(*written)));
   }
 
   Status AddChart(const Source& source) {
@@ -210,7 +210,7 @@ class Building {
     const std::string file = NewDirectoryIn(options_.fetching.scratch) + "/all.yaml";
     std::string text;
     for (const Entry& entry : manifest.entries) text += "---\n" + api::ToYaml(entry.object);
-    if (Status written = cli::WriteFile(file, text); !written.ok()) return written;
+    if (Status written = fixtures::WriteFile(file, text); !written.ok()) return written;
     auto built = BuildKustomization({file}, overlay, declared_.release.deployment.ns, options_.fetching);
     if (!built.ok()) return built;
     for (Entry& entry : built->entries) {
@@ -246,7 +246,7 @@ void Finish(Declared& declared, const BuildOptions& options) {
   PlaceFiles(declared, version.manifest);
   for (const Source& source : declared.release.trouble.ok() ? std::vector<Source>() : declared.sources) {
     for (const std::string& file : FilesOf(source))
-      version.digest_of_files += HexEncode(Sha1(FileName(file) + Or(cli::ReadAtMost(file, api::kLargestInput))));
+      version.digest_of_files += HexEncode(Sha1(FileName(file) + Or(fixtures::ReadAtMost(file, api::kLargestInput))));
   }
   for (const Source& source : declared.sources) {
     if (source.form == Source::Form::kKustomization && IsDirectory(source.paths.front())) {
@@ -299,7 +299,7 @@ std::set<std::string> FilesOf(const Source& source) {
     Words charts = source.form == Source::Form::kChart ? LocalDependenciesOf(path) : Words();
     if (source.form == Source::Form::kChart) charts.push_back(path);
     for (const std::string& chart : charts) {
-      for (const std::string& file : FilesBelow(chart)) reach.files.insert(cli::Absolute(file));
+      for (const std::string& file : FilesBelow(chart)) reach.files.insert(fixtures::Absolute(file));
       // Charts in one repository often link to common templates or subcharts.
       for (const std::string& linked : LinkedDirectoriesIn(chart)) reach.Add(linked);
     }

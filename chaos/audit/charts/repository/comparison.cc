@@ -36,7 +36,8 @@ void MatchClusters(const Plan& today, const Revision& revision, Plan& base) {
     if (!release.is_declared() || WithKey(today, release.key) != nullptr) continue;
     const Release* match = nullptr;
     for (const Release& other : today.releases) {
-      const bool has_same_file = cli::Absolute(other.declaration.file) == revision.InWorkTree(release.declaration.file);
+      const bool has_same_file =
+          fixtures::Absolute(other.declaration.file) == revision.InWorkTree(release.declaration.file);
       if (other.id == release.id && WithKey(base, other.key) == nullptr && (match == nullptr || has_same_file))
         match = &other;
     }
@@ -201,7 +202,7 @@ void FindAffected(const std::string& cluster, const Plan& plan, Comparison& comp
 
 Status AddEarlierVersions(const std::string& name, const PlanOptions& options, Builder& builder, Plan& plan) {
   const bool is_itself = std::ranges::any_of(
-      options.paths, [&](const std::string& path) { return cli::Absolute(path) == cli::Absolute(name); });
+      options.paths, [&](const std::string& path) { return fixtures::Absolute(path) == fixtures::Absolute(name); });
   if (Exists(name) && is_itself && IsRevision(name, name))
     return Bad(name + " is both a path and a git revision; write ./" + name + " or " + name + "^0");
   if (Exists(name)) return AddFromPath(name, options, builder, plan);

@@ -38,7 +38,7 @@ Source SourceAt(const std::string& path) {
   if (fixtures::IsChart(path)) return {Source::Form::kChart, {path}};
   if (!fixtures::KustomizationFile(path).empty()) return {Source::Form::kKustomization, {path}};
   Source source;
-  for (const auto& file : cli::ManifestsBelow(path)) source.paths.push_back(Tidy(file));
+  for (const auto& file : fixtures::ManifestsBelow(path)) source.paths.push_back(Tidy(file));
   return source;
 }
 

@@ -61,7 +61,7 @@ Result<std::vector<Value>> EvaluateTemplates(const Value& document, const std::v
         {"values.yaml", api::ToJson(api::Obj({{"all", Value::Array(parameters)}}))},
         {"templates/_all.tpl", definitions},
         {"templates/all.yaml", "items:\n{{- range .Values.all }}\n- {{ toJson (list" + calls + ") }}\n{{- end }}\n"}}) {
-    if (Status written = cli::WriteFile(Below(chart, file), text); !written.ok()) return written;
+    if (Status written = fixtures::WriteFile(Below(chart, file), text); !written.ok()) return written;
   }
   const auto output = fixtures::RunHelm({"template", chart});
   const auto results = output.ok() ? api::ParseYaml(*output) : output.status();

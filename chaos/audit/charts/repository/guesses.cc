@@ -104,12 +104,12 @@ std::set<std::string> TopKustomizations(const Inventory& inventory, std::set<std
     Reach reach;
     reach.Add(directory);
     parts.insert(reach.files.begin(), reach.files.end());
-    reach.files.erase(cli::Absolute(file));
+    reach.files.erase(fixtures::Absolute(file));
     included.merge(reach.files);
     if (YamlOf(file)["kind"] != api::Value("Component")) tops.insert(directory);
   }
   std::erase_if(tops, [&](const std::string& each) {
-    return included.contains(cli::Absolute(fixtures::KustomizationFile(each)));
+    return included.contains(fixtures::Absolute(fixtures::KustomizationFile(each)));
   });
   return tops;
 }

@@ -35,7 +35,7 @@ std::set<std::string> EnvironmentsIn(const std::string& text) {
 // The files that it names, such as bases and values, and those that these name.
 void AddNamedFiles(const std::string& file, std::set<std::string>& files, int depth = 0) {
   constexpr int kDeepest = 3;
-  if (!files.insert(cli::Absolute(file)).second || depth == kDeepest) return;
+  if (!files.insert(fixtures::Absolute(file)).second || depth == kDeepest) return;
   const std::string text = TextOf(file);
   for (const std::string_view line : Split(text, '\n')) {
     std::string word(Trim(line).substr(Trim(line).rfind(' ') + 1));
@@ -127,7 +127,7 @@ Declared DeclaredOf(const Value& release, const Value& state, const std::string&
 // helmfile would log in to registries and pull their charts, which this Helm only pretends to do.
 Result<std::string> WriteIdleHelm(const std::string& directory) {
   const std::string path = directory + "/helm";
-  const Status written = cli::WriteFile(path, R"(#!/bin/sh
+  const Status written = fixtures::WriteFile(path, R"(#!/bin/sh
 [ "$1" != version ] || exec helm "$@"
 while [ $# -gt 1 ]; do
   [ "$1" != --destination ] || { mkdir -p "$2/chart" && echo '{apiVersion: v2, name: chart, version: 1.0.0}' > "$2/chart/Chart.yaml"; }
@@ -155,18 +155,19 @@ Result<std::vector<Declared>> Build(const std::string& path, const std::string& 
                                     const std::string& scratch, std::set<std::string>& files) {
   const auto helm = WriteIdleHelm(scratch);
   if (!helm.ok()) return Status(Code::kNotFound, helm.status().message());
-  const auto text = cli::OutputOrErrorOf({"helmfile", "--file", cli::Absolute(path), "--environment", environment,
-                                          "--helm-binary", *helm, "--quiet", "build", "--embed-values"},
-                                         {{"HELMFILE_DISABLE_INSECURE_FEATURES", "true"},
-                                          {"HELMFILE_DISABLE_HOOKS", "true"},
-                                          {"HELMFILE_CACHE_HOME", scratch + "/cache"},
-                                          {"HELMFILE_UPGRADE_NOTICE_DISABLED", "true"}});
+  const auto text =
+      fixtures::OutputOrErrorOf({"helmfile", "--file", fixtures::Absolute(path), "--environment", environment,
+                                 "--helm-binary", *helm, "--quiet", "build", "--embed-values"},
+                                {{"HELMFILE_DISABLE_INSECURE_FEATURES", "true"},
+                                 {"HELMFILE_DISABLE_HOOKS", "true"},
+                                 {"HELMFILE_CACHE_HOME", scratch + "/cache"},
+                                 {"HELMFILE_UPGRADE_NOTICE_DISABLED", "true"}});
   if (text.status().code() == Code::kNotFound) return Status(Code::kNotFound, "it needs helmfile in the PATH");
   if (!text.ok()) {
     // The names of templates end with .gotmpl. Other errors may be due to the variables, the plugins or the functions
     // that helmfile lacks here.
     const bool is_malformed = std::ranges::any_of(
-        NamedFilesOf(path), [](const std::string& file) { return cli::IsManifest(file) && !ReadYaml(file).ok(); });
+        NamedFilesOf(path), [](const std::string& file) { return fixtures::IsManifest(file) && !ReadYaml(file).ok(); });
     return Status(is_malformed ? Code::kInvalidArgument : Code::kNotFound,
                   "helmfile fails: " + std::string(Trim(text.status().message())));
   }
@@ -193,7 +194,7 @@ std::vector<Declared> ReadHelmfile(const std::string& path, const Tree& tree, co
   const std::set<std::string> named = NamedFilesOf(path);
   std::set<std::string> near = named;
   for (const std::string& file : FilesBelow(ParentOf(path))) {
-    if (cli::IsManifest(file) || file.ends_with(".gotmpl")) near.insert(file);
+    if (fixtures::IsManifest(file) || file.ends_with(".gotmpl")) near.insert(file);
   }
   const std::string why_unsafe = WhyUnsafe(near);
   std::set<std::string> environments;

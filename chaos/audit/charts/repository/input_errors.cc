@@ -32,7 +32,7 @@ Paths FilesOfChart(const Source& source) {
 Paths ManifestsOf(const Source& source) {
   Reach reach;
   for (const std::string& path : source.paths) {
-    IsDirectory(path) ? reach.Add(path) : void(cli::IsManifest(path) && reach.manifests.insert(path).second);
+    IsDirectory(path) ? reach.Add(path) : void(fixtures::IsManifest(path) && reach.manifests.insert(path).second);
   }
   for (const api::Value& component : source.overlay["components"].items()) reach.Add(component.str());
   return reach.manifests;
@@ -61,7 +61,7 @@ std::vector<Status> MisspelledKindsIn(const Manifest& manifest) {
     const std::string group = entry.group();
     const bool is_meant =
         group == "kustomize.toolkit.fluxcd.io" || group == "helm.toolkit.fluxcd.io" ||
-        (group == "argoproj.io" && !cli::ClosestName(entry.kind(), {"application", "applicationset"}).empty());
+        (group == "argoproj.io" && !fixtures::ClosestName(entry.kind(), {"application", "applicationset"}).empty());
     if (is_meant && !IsDeclaration(entry))
       errors.push_back(ErrorIn(entry, "the API group " + group + " has no kind " + entry.kind()));
   }

@@ -43,7 +43,7 @@ class Search {
       : excluded_(excluded), ns_(ns), found_(inventory) {}
 
   void Visit(const std::string& path) {
-    if (!visited_.insert(cli::Absolute(path)).second) return;
+    if (!visited_.insert(fixtures::Absolute(path)).second) return;
     if (IsExcluded(path, excluded_)) return void(found_.skipped[path] = "it is excluded");
     if (MetadataOf(path)["type"] == Value("library")) return AddUsers(path);
     if (IsChart(path)) return void(found_.charts.insert(path));
@@ -65,14 +65,14 @@ class Search {
     const std::string name = FileName(path);
     const bool is_directory = IsDirectory(path);
     if (name == ".git" || name.starts_with(".kubeproof-") || (is_directory && Exists(path + "/audit.sarif"))) return;
-    if (!is_directory && !cli::IsManifest(path) && !IsHelmfile(path)) {
+    if (!is_directory && !fixtures::IsManifest(path) && !IsHelmfile(path)) {
       if (IsTemplateFile(path)) found_.skipped[path] = "its name does not end with .yaml, .yml or .json";
     } else if (name.starts_with('.')) {
-      if (!cli::ManifestsBelow(path).empty()) found_.skipped[path] = "it is hidden; name it to audit it";
+      if (!fixtures::ManifestsBelow(path).empty()) found_.skipped[path] = "it is hidden; name it to audit it";
     } else if (is_directory ? std::filesystem::is_symlink(path, error) : std::filesystem::is_other(path, error)) {
       found_.skipped[path] = is_directory ? "it is a link to a directory" : "it is not a regular file";
     } else if (is_directory && IsForTests(path) && !IsChart(path) && KustomizationFile(path).empty()) {
-      if (!cli::ManifestsBelow(path).empty())
+      if (!fixtures::ManifestsBelow(path).empty())
         found_.skipped[path] = "it has tests or other projects; name it to audit it";
     } else {
       Visit(path);
@@ -101,8 +101,8 @@ class Search {
 
 bool IsExcluded(const std::string& path, const std::vector<std::string>& patterns) {
   return std::ranges::any_of(patterns, [&](const std::string& pattern) {
-    return MatchesWildcards(cli::Absolute(pattern), cli::Absolute(path)) ||
-           MatchesWildcards(cli::Absolute(pattern) + "/*", cli::Absolute(path));
+    return MatchesWildcards(fixtures::Absolute(pattern), fixtures::Absolute(path)) ||
+           MatchesWildcards(fixtures::Absolute(pattern) + "/*", fixtures::Absolute(path));
   });
 }
 
@@ -111,13 +111,13 @@ std::string ChartAround(const std::string& file) {
   const bool is_own = name.starts_with("values") || name.starts_with("Chart.") || name.starts_with("requirements.");
   std::string outermost;
   std::string inside;
-  for (std::string path = ParentOf(file);; inside = FileName(cli::Absolute(path)), path = ParentOf(path)) {
+  for (std::string path = ParentOf(file);; inside = FileName(fixtures::Absolute(path)), path = ParentOf(path)) {
     const bool has_it = !outermost.empty() ? inside == "charts" && ParentOf(ParentOf(outermost)) == path
                         : inside.empty()   ? is_own
                                            : inside == "templates" || inside == "ci" || inside == "crds" ||
                                                (inside == "charts" && name.ends_with(".tgz"));
     if (has_it && IsChart(path)) outermost = path;
-    if (cli::Absolute(path) == cli::Absolute(ParentOf(path)) || Exists(path + "/.git")) return outermost;
+    if (fixtures::Absolute(path) == fixtures::Absolute(ParentOf(path)) || Exists(path + "/.git")) return outermost;
   }
 }
 

@@ -59,7 +59,7 @@ void AddObject(const Value& document, const std::string& ns, LooseFile& file) {
   } else if (!object.Has("metadata")) {
     file.error = {Code::kInvalidArgument, file.path + ": a " + entry.kind() + " has no metadata"};
   } else {
-    entry.object = cli::WithoutServerFields(object);
+    entry.object = fixtures::WithoutServerFields(object);
     entry.has_stand_ins = object != document;
     file.entries.push_back(entry);
   }
@@ -103,8 +103,8 @@ void Divide(const std::string& directory, const Files& files, bool is_top, std::
 
 LooseFile ReadLooseFile(const std::string& path, const std::string& ns) {
   LooseFile file{.path = path, .why_none = "it has no Kubernetes object"};
-  const Result<std::string> text = cli::ReadText(path == "-" ? "/dev/stdin" : path);
-  const auto objects = text.ok() ? cli::ObjectsIn(*text) : text.status();
+  const Result<std::string> text = fixtures::ReadText(path == "-" ? "/dev/stdin" : path);
+  const auto objects = text.ok() ? fixtures::ObjectsIn(*text) : text.status();
   if (!objects.ok()) {
     file.error = {Code::kInvalidArgument, (text.ok() ? path + ": " : "") + objects.status().message()};
     file.is_unreadable = true;

@@ -58,14 +58,14 @@ class Planner {
   }
 
  private:
-  bool IsUsed(const std::string& file) const { return used_.contains(cli::Absolute(file)); }
+  bool IsUsed(const std::string& file) const { return used_.contains(fixtures::Absolute(file)); }
   bool IsChartUsed(const std::string& chart) const {
     return IsUsed(IsDirectory(chart) ? chart + "/Chart.yaml" : chart);
   }
 
   Status Search() {
     for (const std::string& file : options_.values_files) {
-      const auto text = cli::ReadText(file);
+      const auto text = fixtures::ReadText(file);
       if (!text.ok()) return {Code::kInvalidArgument, "--values: " + text.status().message()};
     }
     const bool has_values =
@@ -78,7 +78,7 @@ class Planner {
       if (!read.ok()) return read.status();
       std::ranges::move(read->releases, std::back_inserter(own_));
       std::ranges::move(read->excluded, std::back_inserter(options_.excluded));
-      used_.insert(cli::Absolute(file));
+      used_.insert(fixtures::Absolute(file));
     }
     auto found = TakeInventory(options_.paths, options_.excluded,
                                options_.deployment.ns.empty() ? "default" : options_.deployment.ns);
@@ -105,10 +105,10 @@ class Planner {
   void Take(Declared declared) {
     for (const Source& source : declared.sources) {
       used_.merge(FilesOf(source));
-      for (const std::string& file : source.ignored) ignored_.insert(cli::Absolute(file));
+      for (const std::string& file : source.ignored) ignored_.insert(fixtures::Absolute(file));
     }
     Release& release = declared.release;
-    for (const std::string& file : release.current.values_places) values_.insert(cli::Absolute(file));
+    for (const std::string& file : release.current.values_places) values_.insert(fixtures::Absolute(file));
     // Without the tool or the true values, an error proves nothing.
     const bool is_excused = !release.doubt.empty() || release.may_lack_values ||
                             (release.is_declared() && release.trouble.code() == Code::kUnavailable);
@@ -153,7 +153,8 @@ class Planner {
   void AddRootsOfFiles() {
     std::map<std::string, Root> by_directory;
     for (const LooseFile& file : found_.files) {
-      if (parts_.contains(cli::Absolute(file.path)) || IsUsed(file.path) || !KustomizationAround(file.path).empty())
+      if (parts_.contains(fixtures::Absolute(file.path)) || IsUsed(file.path) ||
+          !KustomizationAround(file.path).empty())
         continue;
       Root& root = by_directory[ParentOf(file.path)];
       root.cluster = ClusterAt(ParentOf(file.path));
@@ -161,7 +162,7 @@ class Planner {
         if (!IsDeclaration(entry)) ReplacePlaceholders(entry);
         root.objects.entries.push_back(entry);
       }
-      if (HasDeclarations(file.entries)) root.own_files.insert(cli::Absolute(file.path));
+      if (HasDeclarations(file.entries)) root.own_files.insert(fixtures::Absolute(file.path));
     }
     for (auto& [directory, root] : by_directory) {
       if (!root.own_files.empty()) roots_.push_back(std::move(root));
@@ -172,12 +173,12 @@ class Planner {
   Status AddRootsOfBuilds(const Paths& claimed) {
     Paths declaring;
     for (const Entry& entry : repository_.entries) {
-      if (IsDeclaration(entry)) declaring.insert(cli::Absolute(entry.file));
+      if (IsDeclaration(entry)) declaring.insert(fixtures::Absolute(entry.file));
     }
     std::vector<Declared> builds;
     for (const std::string& directory : tops_) {
       Declared guess = GuessOfKustomization(directory, options_);
-      const std::string file = cli::Absolute(fixtures::KustomizationFile(directory));
+      const std::string file = fixtures::Absolute(fixtures::KustomizationFile(directory));
       if (!claimed.contains(file) && !used_.contains(file) && Meet(declaring, FilesOf(guess.sources.front())) &&
           tried_.insert(file).second)
         builds.push_back(guess);
@@ -198,16 +199,17 @@ class Planner {
       const Source& source = each.sources.front();
       if (!HasDeclarations(version.manifest.entries)) continue;
       if (source.form != Source::Form::kChart) {
-        roots_.push_back(
-            {ClusterAt(version.path), version.manifest, {cli::Absolute(fixtures::KustomizationFile(version.path))}});
+        roots_.push_back({ClusterAt(version.path),
+                          version.manifest,
+                          {fixtures::Absolute(fixtures::KustomizationFile(version.path))}});
         continue;
       }
       const std::string file = source.values.empty() ? "" : source.values.back().file;
       const std::string cluster = ClusterAt(file.empty() ? version.path : file.substr(0, file.rfind('.')));
-      values_.insert(cli::Absolute(file));
+      values_.insert(fixtures::Absolute(file));
       // Terraform or a script may give such a chart other values.
 
-      roots_.push_back({cluster, version.manifest, {cli::Absolute(version.path + "/Chart.yaml")}, file.empty()});
+      roots_.push_back({cluster, version.manifest, {fixtures::Absolute(version.path + "/Chart.yaml")}, file.empty()});
     }
     return Status::Ok();
   }
@@ -253,8 +255,8 @@ class Planner {
     for (const Entry& entry : repository_.entries) {
       if (entry.kind() != "Kustomization" && entry.kind() != "Application") continue;
       const Paths own = FilesClaimedBy({{entry}}, repository_, options_);
-      if (!own.contains(cli::Absolute(entry.file)) || !parts_.contains(cli::Absolute(entry.file))) continue;
-      roots_.push_back({ClusterAt(ParentOf(entry.file)), {{entry}}, {cli::Absolute(entry.file)}});
+      if (!own.contains(fixtures::Absolute(entry.file)) || !parts_.contains(fixtures::Absolute(entry.file))) continue;
+      roots_.push_back({ClusterAt(ParentOf(entry.file)), {{entry}}, {fixtures::Absolute(entry.file)}});
     }
     for (const bool is_last : {false, true}) {
       if (is_last) std::erase_if(tops_, [&](const std::string& top) { return IsLeftOut(top); });
@@ -286,7 +288,7 @@ class Planner {
       }
       for (const std::string& file : root.own_files) {
         const auto is_other = [&](const Entry& entry) {
-          return cli::Absolute(entry.file) == file && !entry.is_custom();
+          return fixtures::Absolute(entry.file) == file && !entry.is_custom();
         };
         if (!parts_.contains(file) && FileName(file) != "Chart.yaml" &&
             std::ranges::none_of(root.objects.entries, is_other))
@@ -321,7 +323,7 @@ class Planner {
     std::vector<Declared> probes;
     for (const std::string& chart : found_.charts) {
       const bool is_dependency = std::ranges::none_of(plan_.releases, [&](const Release& each) {
-        return cli::Absolute(each.current.path) == cli::Absolute(chart);
+        return fixtures::Absolute(each.current.path) == fixtures::Absolute(chart);
       });
       if (IsChartUsed(chart) && (!is_dependency || !found_.named.contains(chart))) continue;
       std::ranges::move(GuessesOfChart(chart, found_, options_), std::back_inserter(guesses));
@@ -380,7 +382,7 @@ class Planner {
       const bool is_found = file.is_unreadable && !found_.named.contains(file.path);
       const std::string hint = is_found ? "; if it is no manifest, leave it out with --exclude" : "";
       file.error.ok() ? loose.push_back(&file) : AddErrors({{file.error.code(), file.error.message() + hint}});
-      used_.insert(cli::Absolute(file.path));
+      used_.insert(fixtures::Absolute(file.path));
     }
     std::ranges::move(GuessesOfFiles(loose, found_, options_), std::back_inserter(plan_.releases));
     return Status::Ok();
@@ -388,8 +390,8 @@ class Planner {
 
   std::string WhySkipped(const LooseFile& file) const {
     if (file.entries.empty() && file.error.ok()) return file.why_none;
-    if (file.is_unreadable && ignored_.contains(cli::Absolute(file.path))) return "its Application excludes it";
-    if (IsLeftOut(file.path) || parts_.contains(cli::Absolute(file.path))) return "no release includes it";
+    if (file.is_unreadable && ignored_.contains(fixtures::Absolute(file.path))) return "its Application excludes it";
+    if (IsLeftOut(file.path) || parts_.contains(fixtures::Absolute(file.path))) return "no release includes it";
     return KustomizationAround(file.path).empty() ? "" : "the kustomization around it does not include it";
   }
 
@@ -408,10 +410,10 @@ class Planner {
     for (const Release& release : plan_.releases) AddErrors(MisspelledKindsIn(release.current.manifest));
     for (const std::string& chart : found_.charts) {
       for (const std::string& file : OtherValuesOf(chart)) {
-        if (!values_.contains(cli::Absolute(file)))
+        if (!values_.contains(fixtures::Absolute(file)))
           plan_.skipped[file] = "no release has these values; name the file to audit them";
       }
-      for (const auto& file : cli::ManifestsBelow(chart + "/crds"))
+      for (const auto& file : fixtures::ManifestsBelow(chart + "/crds"))
         std::ranges::copy(ReadLooseFile(file, "").entries, std::back_inserter(repository_.entries));
     }
     // Where the repository has several versions of a CRD, it is not known which one the cluster has.

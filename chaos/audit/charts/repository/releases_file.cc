@@ -22,7 +22,8 @@ Status CheckKeys(const Value& map, const Words& texts, const Words& lists) {
   known.insert(known.end(), lists.begin(), lists.end());
   for (const auto& [key, value] : map.members()) {
     const std::string name(key.text());
-    if (std::ranges::count(known, name) == 0) return Bad("unknown key " + Quote(name) + cli::DidYouMean(name, known));
+    if (std::ranges::count(known, name) == 0)
+      return Bad("unknown key " + Quote(name) + fixtures::DidYouMean(name, known));
     const bool is_list = std::ranges::count(lists, name) > 0;
     if (is_list ? !value.is_array() : !value.is_string())
       return Bad(name + ": expected a " + (is_list ? "list" : "string"));
@@ -74,7 +75,7 @@ Result<Declared> DeclaredOf(const Value& entry, const std::string& file) {
 }
 
 Result<ReleasesFile> Parse(const std::string& path) {
-  const auto text = cli::ReadText(path);
+  const auto text = fixtures::ReadText(path);
   const auto documents = text.ok() ? api::ParseYamlDocuments(*text) : text.status();
   if (!documents.ok()) return documents.status();
   if (documents->size() > 1) return Bad("expected one document");

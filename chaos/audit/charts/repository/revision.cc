@@ -13,7 +13,7 @@ namespace kp::chaos::charts {
 namespace {
 
 Result<std::string> CommitOf(const std::string& root, const std::string& name) {
-  const auto commit = cli::OutputOrErrorOf(
+  const auto commit = fixtures::OutputOrErrorOf(
       {"git", "-C", root, "rev-parse", "--quiet", "--verify", "--end-of-options", name + "^{commit}"});
   return commit.ok() ? Result<std::string>(std::string(Trim(*commit))) : commit;
 }
@@ -25,11 +25,12 @@ Status CopyCommit(const std::string& root, const std::string& commit, const std:
   std::filesystem::create_directories(copy, error);
   const std::map<std::string, std::string> environment = {{"GIT_INDEX_FILE", NewDirectoryIn(scratch) + "/index"},
                                                           {"GIT_LFS_SKIP_SMUDGE", "1"}};
-  const auto listed = cli::OutputOrErrorOf({"git", "-C", root, "ls-tree", "-rz", commit});
+  const auto listed = fixtures::OutputOrErrorOf({"git", "-C", root, "ls-tree", "-rz", commit});
   if (!listed.ok() || listed->empty()) return listed.status();
-  const auto copied = cli::OutputOrErrorOf({"git", "-c", "core.hooksPath=/dev/null", "-C", root, "--work-tree=" + copy,
-                                            "restore", "--ignore-skip-worktree-bits", "--source=" + commit, "--", "."},
-                                           environment);
+  const auto copied =
+      fixtures::OutputOrErrorOf({"git", "-c", "core.hooksPath=/dev/null", "-C", root, "--work-tree=" + copy, "restore",
+                                 "--ignore-skip-worktree-bits", "--source=" + commit, "--", "."},
+                                environment);
   if (!copied.ok())
     return {Code::kUnavailable, "git cannot copy " + commit + ": " + std::string(Trim(copied.status().message()))};
   for (std::string_view line : Split(*listed, '\0')) {
@@ -49,10 +50,10 @@ Status CopyCommit(const std::string& root, const std::string& commit, const std:
 }  // namespace
 
 std::string Revision::InCopy(const std::string& path) const {
-  return IsInside(path, root) ? Below(copy, Relative(path, root)) : cli::Absolute(path);
+  return IsInside(path, root) ? Below(copy, Relative(path, root)) : fixtures::Absolute(path);
 }
 std::string Revision::InWorkTree(const std::string& path) const {
-  return IsInside(path, copy) ? Below(root, Relative(path, copy)) : cli::Absolute(path);
+  return IsInside(path, copy) ? Below(root, Relative(path, copy)) : fixtures::Absolute(path);
 }
 
 bool IsRevision(const std::string& path, const std::string& name) {
@@ -60,8 +61,9 @@ bool IsRevision(const std::string& path, const std::string& name) {
 }
 
 std::string MergeBaseOf(const std::string& path, const std::string& name) {
-  return std::string(Trim(
-      Or(cli::OutputOrErrorOf({"git", "-C", GitRootOf(path), "merge-base", "--end-of-options", "HEAD", name}), name)));
+  return std::string(
+      Trim(Or(fixtures::OutputOrErrorOf({"git", "-C", GitRootOf(path), "merge-base", "--end-of-options", "HEAD", name}),
+              name)));
 }
 
 Result<Revision> CheckOut(const std::string& path, const std::string& name, const std::string& scratch) {

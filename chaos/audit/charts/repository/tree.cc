@@ -33,8 +33,9 @@ std::string NameOfRepository(std::string_view url) {
 std::set<std::string> RemotesOf(const std::string& path) {
   const std::string root = GitRootOf(path);
   const std::string listed =
-      root.empty() ? ""
-                   : Or(cli::OutputOrErrorOf({"git", "-C", root, "config", "--get-regexp", "^remote\\..*\\.url$"}));
+      root.empty()
+          ? ""
+          : Or(fixtures::OutputOrErrorOf({"git", "-C", root, "config", "--get-regexp", "^remote\\..*\\.url$"}));
   std::set<std::string> remotes;
   for (const std::string_view line : Split(listed, '\n')) {
     if (!line.empty()) remotes.insert(NameOfRepository(line.substr(line.find(' ') + 1)));
@@ -61,7 +62,7 @@ std::string Tree::RootOf(const std::string& url, const std::string& path) const 
   if (is_named_by_remote && !is_unknown && !has_own_name) return "";
   // Each repository has a root, so that path says nothing.
   const bool is_root = Below(".", path) == ".";
-  if (is_root && !is_unknown && !has_own_name && Lower(FileName(cli::Absolute(roots.front()))) != FileName(name))
+  if (is_root && !is_unknown && !has_own_name && Lower(FileName(fixtures::Absolute(roots.front()))) != FileName(name))
     return "";
   for (const std::string& root : roots) {
     if (Exists(Below(root, path))) return root;

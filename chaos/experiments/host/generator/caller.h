@@ -22,7 +22,7 @@ struct TrafficCredentials {
 
   static Result<TrafficCredentials> Read(const std::string& directory);
   // Servers and commands may quote credentials in their errors.
-  cli::Redaction ToRedaction() const;
+  fixtures::Redaction ToRedaction() const;
 };
 
 struct CallResult {

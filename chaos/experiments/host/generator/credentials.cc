@@ -38,8 +38,8 @@ Result<TrafficCredentials> TrafficCredentials::Read(const std::string& directory
   return credentials;
 }
 
-cli::Redaction TrafficCredentials::ToRedaction() const {
-  cli::Redaction redaction = cli::Redaction::ForForeignText();
+fixtures::Redaction TrafficCredentials::ToRedaction() const {
+  fixtures::Redaction redaction = fixtures::Redaction::ForForeignText();
   for (const auto* values : {&headers, &environment}) {
     for (const auto& [name, value] : *values) redaction.Hide(value);
   }

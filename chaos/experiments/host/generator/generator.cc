@@ -205,14 +205,14 @@ class Generator : public runtime::Actor {
 
   std::string Shown(const std::string& error) const {
     const bool lacks_ca = credentials_.tls.ca_pem.empty() && !credentials_.headers.empty() && IsCertificateError(error);
-    return cli::RedactedExcerpt(error, redaction_).substr(0, kLongestError) +
+    return fixtures::RedactedExcerpt(error, redaction_).substr(0, kLongestError) +
            (lacks_ca ? "; to send credentials, name a TLS Secret with the server's CA in ca.crt" : "");
   }
 
   runtime::Env& env_;
   const GeneratorSettings settings_;
   const TrafficCredentials credentials_;
-  const cli::Redaction redaction_ = credentials_.ToRedaction();
+  const fixtures::Redaction redaction_ = credentials_.ToRedaction();
   const std::function<void(const std::string&)> print_;
   Time began_;
   std::vector<std::string> addresses_;

@@ -16,9 +16,9 @@ namespace {
 std::string WithMessage(const Value& pod, const std::string& reason, const Value& state) {
   const std::string_view last_line = Split(Trim(state["message"].AsString()), '\n').back();
   if (last_line.empty()) return reason;
-  cli::Redaction settings;
-  cli::HideSettingsIn(pod["spec"], settings);
-  return reason + ": " + cli::RedactedExcerpt(last_line, settings);
+  fixtures::Redaction settings;
+  fixtures::HideSettingsIn(pod["spec"], settings);
+  return reason + ": " + fixtures::RedactedExcerpt(last_line, settings);
 }
 
 }  // namespace

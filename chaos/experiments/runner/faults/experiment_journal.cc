@@ -110,9 +110,9 @@ Value WithoutValues(const Value& source) {
     return fault;
   });
   change("traffic", [](const Value& traffic) {
-    return traffic["http"].Has("body") ? traffic.With({"http", "body"}, cli::kRedacted) : traffic;
+    return traffic["http"].Has("body") ? traffic.With({"http", "body"}, fixtures::kRedacted) : traffic;
   });
-  return source.With("spec", cli::WithoutSettings(spec))
+  return source.With("spec", fixtures::WithoutSettings(spec))
       .With("metadata", api::Obj({{"name", source["metadata"]["name"]}}));
 }
 

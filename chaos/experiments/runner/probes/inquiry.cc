@@ -303,7 +303,7 @@ void Inquiry::Run() {
 }
 
 void Inquiry::AwaitEnd() {
-  const std::string command = Quote(Join(cli::CommandWithoutValues(probe_.command), " "));
+  const std::string command = Quote(Join(fixtures::CommandWithoutValues(probe_.command), " "));
   if (!child_->Running()) {
     const int code = child_->ExitCode();
     child_.reset();

@@ -42,7 +42,7 @@ std::string WhyUnknown(const Value& schema, const std::string& field) {
   if (is_open || schema["properties"].empty() || schema["properties"].Has(field)) return "";
   std::vector<std::string> names;
   for (const api::Member& property : schema["properties"].members()) names.emplace_back(property.key.text());
-  const std::string advice = cli::DidYouMean(field, names);
+  const std::string advice = fixtures::DidYouMean(field, names);
   return "unknown field " + Quote(field) + (advice.empty() ? "; expected one of " + Join(names, ", ") : advice);
 }
 

@@ -104,7 +104,7 @@ OperatorProcess::~OperatorProcess() {
   const Result<std::string> output = containers::ReadFile(OutputPath());
   const Fd log(open(options_.log.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0644));
   // In one call, because other runs append to the same file.
-  const std::string text = "=== " + options_.title + "\n" + (output.ok() ? cli::RedactedExcerpt(*output) : "");
+  const std::string text = "=== " + options_.title + "\n" + (output.ok() ? fixtures::RedactedExcerpt(*output) : "");
   if (log) std::ignore = write(log.get(), text.data(), text.size());
 }
 

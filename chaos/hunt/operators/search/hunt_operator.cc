@@ -82,7 +82,7 @@ class FaultSearch {
     if (!campaign_.budget().Remains() && (!begun_.empty() || hunt_.samples.empty())) return false;
     if (offered_.empty()) return BeginCombination(), false;
     const int under_way = scenarios_ - static_cast<int>(examined_.size());
-    const bool is_full = under_way >= kScenariosPerCore * cli::Cores();
+    const bool is_full = under_way >= kScenariosPerCore * fixtures::Cores();
     const auto next = std::ranges::min_element(offered_, {}, [&](const Work& work) {
       if (work.is_scenario && is_full) return INT32_MAX;
       const auto earlier = begun_.find(work.kind);

@@ -28,7 +28,8 @@ class LoadGate {
  public:
   void Sample() { runnable_ += (static_cast<double>(NumberAfter("/proc/stat", "procs_running")) - 1 - runnable_) / 8; }
   bool Admits(Time now) const {
-    return now - last_start_ >= kBetweenStarts * 2 / cli::Cores() && runnable_ < kMostRunnablePerCore * cli::Cores() &&
+    return now - last_start_ >= kBetweenStarts * 2 / fixtures::Cores() &&
+           runnable_ < kMostRunnablePerCore * fixtures::Cores() &&
            NumberAfter("/proc/meminfo", "MemAvailable:") > kLeastFreeKilobytes;
   }
   void NoteStart(Time now) { last_start_ = now; }
@@ -50,9 +51,9 @@ void RunPool::Run(const std::function<void()>& add_more) {
   bool is_gated = false;
   size_t started = 0;
   std::function<bool()> poll;
-  cli::JobPool pool(env, {.workers = options_.jobs > 0 ? options_.jobs : kMostRunsPerCore * cli::Cores(),
-                          .deadline = 24h,
-                          .poll = [&] { return poll(); }});
+  fixtures::JobPool pool(env, {.workers = options_.jobs > 0 ? options_.jobs : kMostRunsPerCore * fixtures::Cores(),
+                               .deadline = 24h,
+                               .poll = [&] { return poll(); }});
   poll = [&] {
     if (is_stopped_ || search::IsInterrupted()) pool.Stop();
     gate.Sample();
@@ -74,10 +75,10 @@ void RunPool::Run(const std::function<void()>& add_more) {
                                                  : fixtures::EnterLoopbackNetwork();
     return Encoded(entered.ok() ? running_.at(job).work() : Unable(entered.message() + kHowToRunUnconfined));
   };
-  pool.Run(next, work, [&](size_t job, const cli::JobEnd& end) {
+  pool.Run(next, work, [&](size_t job, const fixtures::JobEnd& end) {
     const Done done = std::move(running_.extract(job).mapped().done);
     if (search::IsInterrupted() || is_stopped_) return;
-    done(end.kind == cli::JobEnd::Kind::kDone
+    done(end.kind == fixtures::JobEnd::Kind::kDone
              ? DecodedRecord(end.output)
              : Unable("the run has ended with " + end.reason + ": " + std::string(Trim(end.stderr_tail))),
          end.duration);

@@ -29,12 +29,12 @@ Result<Objects> ObjectsOf(const std::string& path, const ShippedSource& source) 
   if (!Exists(path)) return BadInstall("no such file or directory");
   if (fixtures::IsChart(path)) {
     const auto text = fixtures::RenderChart({path, source.values}, {.release = "operator", .ns = "default"});
-    return text.ok() ? cli::ObjectsIn(*text) : text.status();
+    return text.ok() ? fixtures::ObjectsIn(*text) : text.status();
   }
   if (!source.may_download && !fixtures::HasOnlyLocalParts(path))
     return BadInstall("it has a resource that is not a local file, and a dry run downloads nothing");
   // The Makefile of kubebuilder downloads its own kustomize.
-  return IsKustomization(path) ? fixtures::Kustomize(path, "bin/kustomize") : cli::ObjectsBelow(path);
+  return IsKustomization(path) ? fixtures::Kustomize(path, "bin/kustomize") : fixtures::ObjectsBelow(path);
 }
 
 // The program of such a Job would not run, and a hook of a deletion or an upgrade is no part of an installation.

@@ -73,7 +73,7 @@ Status OperatorCluster::Launch(std::set<std::string> watches) {
 Status OperatorCluster::LaunchAgain() {
   const Result<OperatorLaunch> launch = pod_->Prepare();
   if (!launch.ok()) return launch.status();
-  command_ = Join(cli::CommandWithoutValues(launch->command), " ");
+  command_ = Join(fixtures::CommandWithoutValues(launch->command), " ");
   has_started_ = false;
   api_->BeginLife();
   return process_->Launch(*launch);

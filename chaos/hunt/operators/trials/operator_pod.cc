@@ -117,7 +117,9 @@ void OperatorPod::AddMounts(OperatorLaunch& launch) const {
     std::string path = mount["mountPath"].str();
     while (path.size() > 1 && path.ends_with('/')) path.pop_back();
     // An empty volume at /tmp or /home would hide files that the program needs.
-    const auto is_below = [&](const std::string& file) { return (cli::Absolute(file) + "/").starts_with(path + "/"); };
+    const auto is_below = [&](const std::string& file) {
+      return (fixtures::Absolute(file) + "/").starts_with(path + "/");
+    };
     const bool hides = is_below(".") || is_below(cluster_.directory()) || std::ranges::any_of(launch.command, is_below);
     if (volume == volumes.end() || (!IsProjected(*volume) && hides)) continue;
     const std::string source =

@@ -74,15 +74,15 @@ Objects CustomResourcesOf(Objects objects) {
 }
 
 Result<Objects> NamedObjectsIn(const std::string& file) {
-  const Result<std::string> text = cli::ReadText(file);
-  Result<Objects> objects = text.ok() ? cli::ObjectsIn(*text) : text.status();
+  const Result<std::string> text = fixtures::ReadText(file);
+  Result<Objects> objects = text.ok() ? fixtures::ObjectsIn(*text) : text.status();
   if (!objects.ok()) return objects;
   std::erase_if(*objects, [](const Value& object) {
     const Value& meta = object["metadata"];
     return object["kind"].empty() || (meta["name"].empty() && meta["generateName"].empty());
   });
   for (Value& object : *objects) {
-    Value meta = cli::WithoutServerFields(object)["metadata"];
+    Value meta = fixtures::WithoutServerFields(object)["metadata"];
     if (meta["name"].empty()) meta = meta.With("name", meta["generateName"].str() + "sample");
     object = object.With("metadata", meta.Without("generateName"));
   }
@@ -222,7 +222,7 @@ Samples ReadSamples(const std::vector<std::string>& paths, const Objects& defini
   Objects all;
   std::set<std::string> names;
   for (const std::string& path : paths) {
-    for (const std::filesystem::path& file : cli::ManifestsBelow(path)) {
+    for (const std::filesystem::path& file : fixtures::ManifestsBelow(path)) {
       const Result<Objects> objects = NamedObjectsIn(file);
       if (!objects.ok()) {
         read.notes.push_back(file.string() + " is left out: " + objects.status().message());
