@@ -53,7 +53,11 @@ AcceptanceEntry ReadOne(const api::Value& item, Origin origin, const Catalogue& 
     entry.until = required("expires");
     entry.if_stale = IfStale::kFail;
     // Any other text, such as "our cluster", stands for every server.
-    if (!reports::IsListOfVersions(entry.versions)) entry.versions.clear();
+    const auto is_range = [](std::string_view range) {
+      range = Trim(range);
+      return reports::IsListOfVersions(range.substr(0, range.size() - range.ends_with('-')));  // "1.35-" has no end
+    };
+    if (!std::ranges::all_of(Split(entry.versions, ','), is_range)) entry.versions.clear();
   } else if (!item.Has("seen") || reports::IsListOfVersions(item["seen"].AsString())) {
     entry.if_stale = IfStale::kWarn;
   }

@@ -113,6 +113,10 @@ TEST(KnownDeviations, OfTheUserApplyOnlyToTheirTarget) {
   }
   for (const char* target : {"our cluster", "1.34+", "1.34.x", "1.30-"})
     EXPECT_TRUE(applies(target, "1.35.0")) << target;
+  for (const char* target : {"1.35-", "1.30, 1.35-"}) {
+    EXPECT_TRUE(applies(target, "1.36.1")) << target;
+    EXPECT_FALSE(applies(target, "1.34.3")) << target;
+  }
 }
 
 TEST(KnownDeviations, AreReadFromAllDocuments) {
