@@ -32,7 +32,7 @@ if(KP_MUTANTS)
   add_library(kp_other_date MODULE other_date.cc)
   target_link_libraries(kp_other_date PRIVATE ${CMAKE_DL_LIBS})
   # Nothing can fill the memory of a program that contains its allocator, so this one uses that of the C library.
-  kp_main_program(kubeproof-libc-heap)
+  kp_main_program(kubeproof-libc-heap bindings/cli)
   kp_script_test(conform conform_test.py BUSY CHECKOUT TIMEOUT 600 COST 50
                  ARGUMENTS ${KP_PROGRAM} $<TARGET_FILE:kp_other_date> $<TARGET_FILE:kubeproof-libc-heap>)
   # No verdict may depend on what new or freed memory contains.

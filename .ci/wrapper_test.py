@@ -61,7 +61,12 @@ done
     "cmake": '''[ "$1" != --version ] || { echo "cmake version ${CMAKE:-4.4.0}"; exit; }
 echo "cmake $*" >> "$LOG"; mkdir -p build/release; touch build/release/build.ninja''',
     "ninja": '''echo "ninja $*" >> "$LOG"; [ "$NINJA" = works ] || { echo "a.cc: error: no"; exit 1; }
-printf '#!/bin/sh\\necho "binary: $*"\\nexit 4\\n' > build/release/kubeproof; chmod +x build/release/kubeproof''',
+for seconds in $STEPS; do echo "[$seconds/99, $seconds.100 s] Building"; done
+for program in "${@:5}"; do
+  [ "$program" != all ] || program=kubeproof
+  printf '#!/bin/sh\\necho "binary%s: $*"\\nexit 4\\n' "${program#kubeproof}" > "build/release/$program"
+  chmod +x "build/release/$program"
+done''',
     "ctest": '''echo "ctest $*" >> "$LOG"; echo "100% tests passed"; exit "$CTEST"''',
     # The programs that it installs say that they ran, and then do what the system's do.
     "micromamba": '''echo "${0##*/} $*" >> "$LOG"; mkdir -p "$5/bin"
@@ -136,7 +141,26 @@ class Wrapper(unittest.TestCase):
         result, calls = self.run_wrapper("up", "--nodes", "3")
         self.assertEqual((result.returncode, result.stdout), (4, "binary: up --nodes 3\n"))
         self.assertEqual(calls[0], "cmake --preset release")
-        self.assertRegex(calls[1], r"^ninja -C \S+/build/release -j \d+ kubeproof --quiet$")
+        self.assertRegex(calls[1], r"^ninja -C \S+/build/release -j \d+ kubeproof$")
+
+    def test_builds_only_the_program_that_the_command_needs(self):
+        for command, program, targets in (
+                ("conform --backend sim --area apps", "binary-conform", "kubeproof-conform"),
+                ("conform --backend sim --faults", "binary", "kubeproof kubeproof-conform"),
+                ("conform --backend=sim", "binary", "kubeproof kubeproof-conform"),  # ninja does not run again
+                ("--mutant a tool explore raft", "binary-tools", "kubeproof-tools kubeproof kubeproof-conform")):
+            result, calls = self.run_wrapper(*command.split())
+            self.assertEqual(result.stdout, f"{program}: {command}\n")
+            self.assertRegex(calls[-1], rf"^ninja .* -j \d+ {targets}$")
+
+    def test_other_backends_need_the_whole_program(self):
+        result, _ = self.run_wrapper("conform", "--backend", "process", "--area", "sim")
+        self.assertRegex(result.stdout, "^binary: ")
+
+    def test_prints_progress_every_half_minute_without_a_terminal(self):
+        result, _ = self.run_wrapper("up", STEPS="0 5 20 36 50 70")
+        self.assertEqual([line for line in result.stderr.splitlines() if "Building" in line],
+                         [f"kubeproof: [{step}/99, {step}.100 s] Building" for step in (5, 36, 70)])
 
     def test_configures_once_and_builds_only_after_a_change(self):
         os.mkdir(os.path.join(self.root, "reference"))

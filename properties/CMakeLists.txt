@@ -1,6 +1,6 @@
 # Histories and their checkers, and the properties of the bundled components.
 kp_folder(properties/checkers WITH properties/history properties/linearizability properties/shrink
-          properties/workloads SPEED LIGHT)
+          properties/workloads properties/known_bug.h SPEED LIGHT)
 if(TARGET kp_properties_checkers_test)
   kp_test(properties/checkers/levels PEERS TIMEOUT 1800
           COMMAND kp_properties_checkers_test --gtest_also_run_disabled_tests --gtest_filter=Levels.DISABLED_*)

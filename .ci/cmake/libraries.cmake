@@ -101,11 +101,8 @@ endfunction()
 #   COLD      -Og, for code that takes a few percent of a run at most
 # Without KP_SPEEDS, as in the binary of a release, all libraries get the flags of the preset.
 function(kp_optimize target)
-  if(NOT ARGN)
-    set_property(GLOBAL APPEND PROPERTY KP_HOT ${target})
-  elseif(KP_SPEEDS)
+  if(ARGN AND KP_SPEEDS)
     target_compile_options(${target} PRIVATE ${KP_${ARGN}})
-    set_property(GLOBAL APPEND PROPERTY KP_${ARGN} ${target})
   endif()
 endfunction()
 
@@ -123,13 +120,9 @@ function(kp_speed result folder)
   endif()
 endfunction()
 
-# The libraries so far that are optimized, the fastest first. Where libraries have copies of one template, the linker
-# takes the first, so a program names these before the others.
-function(kp_optimized_libraries result)
-  get_property(hot GLOBAL PROPERTY KP_HOT)
-  get_property(light GLOBAL PROPERTY KP_LIGHT)
-  set(${result} ${hot} ${light} PARENT_SCOPE)
-endfunction()
+# Where libraries have copies of one template, the linker takes the first, so a program names these before the others.
+kp_libraries(KP_OPTIMIZED_FIRST reference/base reference/api reference/runtime reference/wire reference/store
+             reference/client reference/apiserver properties/checkers)
 
 # kp_folder(reference/store LIBS ${KP_SSL}) makes the library kp_reference_store of the *.cc in that directory and
 # below it, except for those of other libraries. The *_test.cc make the program kp_reference_store_test, and each
@@ -213,15 +206,14 @@ function(kp_link_shared target)
     kp_find_shared_library(files ${name} ${module})
     target_link_libraries(${target} PRIVATE ${files})
   endforeach()
-  kp_optimized_libraries(optimized)
-  kp_link(${target} ${optimized} ${ARGN} ${CMAKE_DL_LIBS})
+  kp_link(${target} ${KP_OPTIMIZED_FIRST} ${ARGN} ${CMAKE_DL_LIBS})
   target_link_options(${target} PRIVATE -s LINKER:--exclude-libs,ALL LINKER:--gc-sections)
 endfunction()
 
-# Makes the program kubeproof under this name.
-function(kp_main_program name)
-  add_executable(${name} ${CMAKE_SOURCE_DIR}/bindings/cli/main.cc)
-  kp_optimized_libraries(optimized)
-  target_link_libraries(${name} PRIVATE ${optimized})
-  kp_link(${name} kp_bindings_cli kp_conformance_behaviours kp_conformance_properties)
+# kp_main_program(kubeproof bindings/cli) makes a program of the main.cc and the library of that directory, with all tests
+# of the catalogue.
+function(kp_main_program name folder)
+  add_executable(${name} ${CMAKE_SOURCE_DIR}/${folder}/main.cc)
+  kp_libraries(library ${folder})
+  kp_link(${name} ${KP_OPTIMIZED_FIRST} ${library} kp_conformance_behaviours kp_conformance_properties)
 endfunction()

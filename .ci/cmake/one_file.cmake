@@ -6,7 +6,7 @@ if(NOT KP_SHIPPED)
   install(TARGETS kubeproof)
   return()
 endif()
-kp_main_program(kubeproof-static)
+kp_main_program(kubeproof-static bindings/cli)
 if(KP_STATIC_TCMALLOC)  # as the other program has it
   target_link_libraries(kubeproof-static PRIVATE ${KP_STATIC_TCMALLOC})
 endif()

@@ -7,15 +7,20 @@
 #include <map>
 #include <set>
 
+#include "bindings/cli/commands.h"
 #include "bindings/cli/help/completion.h"
 #include "bindings/cli/help/help_page.h"
 #include "bindings/cli/invocation/exit_code.h"
 #include "bindings/cli/invocation/flags.h"
+#include "bindings/tools/tool_commands.h"
 #include "fixtures/host/secrets/command_line.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {
 namespace {
+
+// The table also has the commands of kubeproof-tools, so the tests of this program get them.
+const bool kHasTools = (AddToolCommands(), true);
 
 struct BoundFlags {
   std::string command;  // the name that the parser was given

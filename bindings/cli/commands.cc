@@ -1,7 +1,8 @@
+#include "bindings/cli/commands.h"
+
 #include <algorithm>
 #include <span>
 
-#include "bindings/cli/invocation/exit_code.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {
@@ -9,7 +10,6 @@ namespace kp::cli {
 int RunAgent(int argc, char** argv);
 int RunApiserver(int argc, char** argv);
 int RunAudit(int argc, char** argv);
-int RunBench(int argc, char** argv);
 int RunCel(int argc, char** argv);
 int RunBehaviours(int argc, char** argv);
 int RunChaos(int argc, char** argv);
@@ -30,17 +30,14 @@ int RunDoctor(int argc, char** argv);
 int RunEnclosure(int argc, char** argv);
 int RunEnvtest(int argc, char** argv);
 int RunExplain(int argc, char** argv);
-int RunExplore(int argc, char** argv);
 int RunFederation(int argc, char** argv);
 int RunGuard(int argc, char** argv);
 int RunHelp(int argc, char** argv);
 int RunHunt(int argc, char** argv);
 int RunImage(int argc, char** argv);
 int RunKubelet(int argc, char** argv);
-int RunMutants(int argc, char** argv);
 int RunNodes(int argc, char** argv);
 int RunPages(int argc, char** argv);
-int RunProperties(int argc, char** argv);
 int RunProxy(int argc, char** argv);
 int RunPython(int argc, char** argv);
 int RunPythonCore(int argc, char** argv);
@@ -60,11 +57,12 @@ int RunUp(int argc, char** argv);
 int RunUpgrade(int argc, char** argv);
 int RunVersion(int argc, char** argv);
 
-const std::vector<Command>& Commands() {
-  static const std::vector<Command> commands = {
+namespace {
+
+std::vector<Command>& CommandsOfProgram() {
+  static std::vector<Command> commands = {
       {"conform", RunConform},
       {"conform list", RunBehaviours},
-      {"tool mutants", RunMutants},
       {"history check", RunCheck},
       {"tool cel", RunCel},
       {"conform compare", RunCompare},
@@ -77,10 +75,7 @@ const std::vector<Command>& Commands() {
       {"report pages", RunPages},
       {"report compare", RunReportCompare},
       {"audit", RunAudit},
-      {"tool properties", RunProperties},
       {"hunt", RunHunt},
-      {"tool explore", RunExplore},
-      {"tool bench", RunBench},
       {"tool explain", RunExplain},
       {"python", RunPython},
       {"up", RunUp},
@@ -121,6 +116,12 @@ const std::vector<Command>& Commands() {
   return commands;
 }
 
+}  // namespace
+
+const std::vector<Command>& Commands() { return CommandsOfProgram(); }
+
+void AddCommands(const std::vector<Command>& commands) { CommandsOfProgram().append_range(commands); }
+
 const Command* FindProgram(int argc, char** argv) {
   const Command* longest = nullptr;
   for (const Command& command : Commands()) {
@@ -133,13 +134,6 @@ const Command* FindProgram(int argc, char** argv) {
 int RunProgram(const Command& command, int argc, char** argv) {
   const auto skipped = static_cast<int>(std::ranges::count(command.name, ' '));
   return command.run(argc - skipped, argv + skipped);
-}
-
-std::vector<std::string> CommandWords(std::string_view name, int argc, char** argv) {
-  std::vector<std::string> words;
-  for (const std::string_view word : Split(name, ' ')) words.emplace_back(word);
-  words.insert(words.end(), argv + 1, argv + argc);
-  return words;
 }
 
 }  // namespace kp::cli

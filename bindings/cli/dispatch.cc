@@ -1,31 +1,27 @@
 #include "bindings/cli/dispatch.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "bindings/cli/commands.h"
 #include "bindings/cli/envtest/upstream_programs.h"
 #include "bindings/cli/help/help_text.h"
 #include "bindings/cli/invocation/command_table.h"
 #include "bindings/cli/invocation/component.h"
 #include "bindings/cli/invocation/exit_code.h"
-#include "bindings/cli/invocation/judging_flags.h"
-#include "bindings/cli/invocation/piped_arguments.h"
-#include "bindings/cli/invocation/report_directory.h"
+#include "bindings/cli/invocation/run_command.h"
 #include "bindings/cli/spread/spread_command.h"
 #include "bindings/cli/spread/spread_flags.h"
 #include "chaos/mutants.h"
-#include "fixtures/host/secrets/command_line.h"
-#include "fixtures/host/secrets/sources.h"
-#include "fixtures/host/secrets/terminal.h"
 #include "fixtures/suggestion.h"
-#include "reference/api/codecs/input_size.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
-#include "reports/literal_text.h"
-#include "reports/runs/earlier_run.h"
 
 namespace kp::cli {
 namespace {
@@ -38,11 +34,6 @@ std::string_view HelpFlagIn(int argc, char** argv) {
   return flag == end ? "" : *flag;
 }
 
-int UsageError(const std::string& message) {
-  std::fprintf(stderr, "kubeproof: %s\n", message.c_str());
-  return kUsage;
-}
-
 int NoSuchCommand(std::string_view name) {
   if (name == "test")
     return UsageError("this binary has no command \"test\"; in a clone of the repository, run ./kubeproof test");
@@ -51,14 +42,6 @@ int NoSuchCommand(std::string_view name) {
   return UsageError(
       "unknown flag " + std::string(name) +
       (closest.empty() ? "; flags come after the command, see kubeproof --help" : "; did you mean " + closest + "?"));
-}
-
-// The other commands print what users pass on unchanged, such as manifests, kubeconfigs and converted histories.
-// text of: the command table
-bool JudgesForeignInput(std::string_view name) {
-  constexpr std::string_view kNames[] = {"audit",   "chaos audit",     "chaos plan",     "chaos run", "chaos traffic",
-                                         "conform", "conform compare", "history record", "upgrade"};
-  return std::ranges::contains(kNames, name) || name.starts_with("hunt ");
 }
 
 // True for components, and for other programs that neither judge nor have a command below them that does.
@@ -70,49 +53,31 @@ bool StartsWithoutTable(const Command& program) {
          std::ranges::none_of(kMayJudge, [&](std::string_view name) { return program.name.starts_with(name); });
 }
 
-// `judging` is null for a command that gives no verdict.
-int ReadAndRun(std::string_view name, int argc, char** argv, const CommandRow* judging) {
-  // `history check` reads a history once, as it arrives, and it can be large.
-  if (name != "python" && name != "history check") {
-    const size_t limit = name == "image" ? SIZE_MAX : api::kLargestInput;  // an image archive is not text
-    const Status buffered = BufferPipedArguments(argc, argv, limit, /*for_children=*/name == "up");
-    if (!buffered.ok()) return UsageError(buffered.message());
-  }
+// `argv` begins with the words of `name`.
+int RunNamed(std::string_view name, int argc, char** argv, const CommandRow* judging) {
   const Command& program = *FindProgram(argc, argv);
   const auto run = [&program](int count, char** words) {
     const std::string_view spread = program.name == words[0] ? SpreadCommandOf(count, words) : "";
     return spread.empty() ? RunProgram(program, count, words) : RunSpread(spread, count, words);
   };
-  return judging != nullptr ? RunJudgingCommand(*judging, argc, argv, run) : run(argc, argv);
+  return RunCommand(name, argc, argv, judging, run);
 }
 
-std::vector<char*> PointersTo(std::vector<std::string>& words) {
-  std::vector<char*> pointers;
-  pointers.reserve(words.size() + 1);
-  for (std::string& word : words) pointers.push_back(word.data());
-  pointers.push_back(nullptr);
-  return pointers;
+// The commands that test kubeproof itself are in kubeproof-tools, which only the build of a clone has.
+// text of: the command table
+bool IsToolOfAnotherProgram(int argc, char** argv) {
+  constexpr std::string_view kTools[] = {"bench", "explore", "mutants", "properties"};
+  return argc > 1 && argv[0] == std::string_view("tool") && std::ranges::contains(kTools, argv[1]) &&
+         FindProgram(argc, argv) == nullptr;
 }
 
-// `argv` begins with the words of `name`.
-int RunNamed(std::string_view name, int argc, char** argv, const CommandRow* judging) {
-  const bool is_filtered = JudgesForeignInput(name);
-  const std::vector<std::string> given(argv, argv + argc);
-  const Result<std::vector<std::string>> restored =
-      is_filtered || judging != nullptr ? fixtures::RestoredArguments(given) : given;
-  std::vector<std::string> words = restored.ok() ? *restored : given;
-  std::vector<char*> pointers = PointersTo(words);
-  if (words != given) argv = pointers.data();
-  reports::SetOwnCommand(words);
-  if (is_filtered) {
-    fixtures::HideValuesOfArguments(words);
-    fixtures::FilterStandardStreams();
-  }
-  const auto run = [&] {
-    if (!restored.ok()) return Complain(name, reports::Printable(restored.status().message()), kUsage);
-    return ReadAndRun(name, argc, argv, judging);
-  };
-  return judging != nullptr ? RunInOwnDirectory(*judging, words, run) : run();
+// Replaces this process with kubeproof-tools, and returns only if that is missing.
+int RunTools(std::string_view tool, char** argv) {
+  std::error_code error;
+  const auto program = std::filesystem::read_symlink("/proc/self/exe", error).replace_filename("kubeproof-tools");
+  execv(program.c_str(), argv);
+  const std::string command = "tool " + std::string(tool);
+  return UsageError(command + " tests kubeproof itself; in a clone of the repository, run ./kubeproof " + command);
 }
 
 // `argv` is the call as it was typed, in which a flag that is part of the name may come later.
@@ -152,6 +117,7 @@ int Dispatch(int argc, char** argv) {
 #endif
   }
   if (next >= argc) return NoSuchCommand("");
+  if (IsToolOfAnotherProgram(argc - next, argv + next)) return RunTools(argv[next + 1], argv);
   const std::string_view word = argv[next];
   static char help_name[] = "help";
   static char version_name[] = "version";

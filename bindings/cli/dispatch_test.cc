@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "bindings/cli/commands.h"
 #include "bindings/cli/invocation/command_table.h"
 #include "bindings/cli/invocation/exit_code.h"
 #include "reference/base/mutant.h"

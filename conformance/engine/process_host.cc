@@ -279,7 +279,7 @@ class ProcessHost : public BackendHost {
     if (!started.ok()) return SetupFailed(job, started.status());
     const auto ingress = OfferIngressFor(entry, **started);
     if (!ingress.ok()) return SetupFailed(job, ingress.status());
-    return RunUnderExperiment(*experiment_, **started, api.get(), job);
+    return conformance::RunUnderExperiment(*experiment_, **started, api.get(), job);
   }
 
   fixtures::StockOptions stock_;

@@ -128,7 +128,7 @@ class SimHost : public BackendHost {
     if (api) options.way_to_api = chaos::ThroughDoors(api, /*guarded=*/false);
     const auto cluster = fixtures::StartCluster(options);
     if (!cluster.ok()) return NotReady(job);
-    return RunUnderExperiment(*experiment_, **cluster, api.get(), job);
+    return conformance::RunUnderExperiment(*experiment_, **cluster, api.get(), job);
   }
 
   std::optional<chaos::Experiment> experiment_;

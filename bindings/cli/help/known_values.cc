@@ -3,7 +3,6 @@
 #include <string_view>
 
 #include "bindings/cli/help/completion.h"
-#include "bindings/tools/benchmark_names.h"
 #include "chaos/audit/charts/finding.h"
 #include "chaos/audit/workloads/plan.h"
 #include "chaos/experiments/runner/plan/experiment_library.h"
@@ -17,7 +16,6 @@
 #include "fixtures/scenarios/scenario.h"
 #include "properties/checkers/checker.h"
 #include "properties/linearizability/model.h"
-#include "properties/property.h"
 #include "properties/workloads/workload.h"
 
 namespace kp::cli {
@@ -66,14 +64,6 @@ Candidates Behaviours() {
   return candidates;
 }
 
-Candidates Properties() {
-  Candidates candidates;
-  for (const properties::Property& property : properties::AllProperties()) {
-    candidates.push_back({property.id, property.law});
-  }
-  return candidates;
-}
-
 Candidates Mutants() {
   Candidates candidates;
   for (const chaos::Mutant& mutant : chaos::BuiltinMutants()) candidates.push_back({mutant.name, mutant.breaks});
@@ -105,12 +95,6 @@ Candidates Experiments() {
   return candidates;
 }
 
-Candidates Benchmarks() {
-  Candidates candidates;
-  for (const std::string& name : BenchmarkNames()) candidates.push_back({name, ""});
-  return candidates;
-}
-
 Candidates WorkloadChecks() {
   Candidates candidates = Words({"default"});
   for (const std::string& name : chaos::audit::CheckNames()) candidates.push_back({name, ""});
@@ -131,15 +115,12 @@ Candidates LogLevels() { return Words({"debug", "info", "warning", "error"}); }
 Candidates ProxyModes() { return Words({"auto", "nftables", "iptables", "ipvs", "userspace"}); }
 Candidates Shells() { return Words({"bash", "zsh", "fish"}); }
 
-}  // namespace
-
-std::vector<Candidate> KnownValues(std::string_view list) {
-  static const std::map<std::string_view, Candidates (*)()> kLists = {
+std::map<std::string_view, Candidates (*)()>& Lists() {
+  static std::map<std::string_view, Candidates (*)()> lists = {
       {"areas", Areas},
       {"bases", Bases},
       {"pages", Pages},
       {"behaviours", Behaviours},
-      {"benchmarks", Benchmarks},
       {"checkers", Checkers},
       {"experiments", Experiments},
       {"faults", Faults},
@@ -149,15 +130,22 @@ std::vector<Candidate> KnownValues(std::string_view list) {
       {"log-levels", LogLevels},
       {"models", Models},
       {"mutants", Mutants},
-      {"properties", Properties},
       {"proxy-modes", ProxyModes},
       {"scenarios", ScenarioNames},
       {"shells", Shells},
       {"workload-checks", WorkloadChecks},
       {"workloads", Workloads},
   };
-  const auto found = kLists.find(list);
-  return found == kLists.end() ? Candidates() : found->second();
+  return lists;
+}
+
+}  // namespace
+
+void AddKnownValues(std::string_view list, std::vector<Candidate> (*values)()) { Lists()[list] = values; }
+
+std::vector<Candidate> KnownValues(std::string_view list) {
+  const auto found = Lists().find(list);
+  return found == Lists().end() ? Candidates() : found->second();
 }
 
 }  // namespace kp::cli

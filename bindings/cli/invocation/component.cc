@@ -6,6 +6,7 @@
 #include <cstdio>
 
 #include "bindings/cli/invocation/exit_code.h"
+#include "reference/base/strings.h"
 #include "reference/runtime/posix/heap.h"
 #include "reference/runtime/posix/signals.h"
 
@@ -62,6 +63,13 @@ int RunComponent(std::string_view subcommand, const ProcessFlags& flags,
   Announce(flags.ready_fd, 0);
   env.After(1s, runtime::posix::ReturnFreeHeap);  // what the start has needed
   return env.Run();
+}
+
+std::vector<std::string> CommandWords(std::string_view name, int argc, char** argv) {
+  std::vector<std::string> words;
+  for (const std::string_view word : Split(name, ' ')) words.emplace_back(word);
+  words.insert(words.end(), argv + 1, argv + argc);
+  return words;
 }
 
 }  // namespace kp::cli

@@ -43,6 +43,9 @@ void TakeAllDescriptors();
 int RunComponent(std::string_view subcommand, const ProcessFlags& flags,
                  const std::function<Result<std::unique_ptr<runtime::Actor>>(runtime::Env&)>& make);
 
+// Returns a command's whole line without "kubeproof": the words of `name`, and those after argv[0].
+std::vector<std::string> CommandWords(std::string_view name, int argc, char** argv);
+
 // Writes the --ready-fd line.
 void Announce(int ready_fd, int port);
 
