@@ -34,7 +34,7 @@ Result<ConformCommand> Parse(std::vector<std::string> arguments) {
   return ParseConformCommand(static_cast<int>(argv.size()), argv.data());
 }
 
-TEST(conformance::ConformOptions, AreTheUsualRunByDefault) {
+TEST(ConformOptions, AreTheUsualRunByDefault) {
   const auto options = Parse({});
   ASSERT_TRUE(options.ok());
   EXPECT_THAT(options->backends, ElementsAre(Backend::kSim, Backend::kProcess));
@@ -42,12 +42,12 @@ TEST(conformance::ConformOptions, AreTheUsualRunByDefault) {
   EXPECT_EQ(options->shape.members, 1);
 }
 
-TEST(conformance::ConformOptions, FaultsNeedAMajorityToSpare) {
+TEST(ConformOptions, FaultsNeedAMajorityToSpare) {
   EXPECT_EQ(Parse({"--faults"})->shape.members, 3);
   EXPECT_EQ(Parse({"--faults", "--members", "5"})->shape.members, 5);
 }
 
-TEST(conformance::ConformOptions, OneWorldInTenHasTlsUnlessToldOtherwise) {
+TEST(ConformOptions, OneWorldInTenHasTlsUnlessToldOtherwise) {
   EXPECT_EQ(Parse({})->shape.tls, conformance::TlsChoice::kDrawn);
   EXPECT_EQ(Parse({"--tls", "always"})->shape.tls, conformance::TlsChoice::kAlways);
   conformance::ClusterShape shape;
@@ -61,12 +61,12 @@ TEST(conformance::ConformOptions, OneWorldInTenHasTlsUnlessToldOtherwise) {
   EXPECT_FALSE(conformance::SimOptions(shape, entry, {.behaviour = {.id = "a/b/c"}}).tls);
 }
 
-TEST(conformance::ConformOptions, AKubeconfigMeansRemote) {
+TEST(ConformOptions, AKubeconfigMeansRemote) {
   EXPECT_THAT(Parse({"--kubeconfig", "f"})->backends, ElementsAre(Backend::kRemote));
   EXPECT_THAT(Parse({"--context", "c"})->backends, ElementsAre(Backend::kRemote));
 }
 
-TEST(conformance::ConformOptions, TestsMayTakeLongerElsewhere) {
+TEST(ConformOptions, TestsMayTakeLongerElsewhere) {
   EXPECT_EQ(Parse({})->job_timeout, 2min);
   EXPECT_EQ(Parse({"--kubeconfig", "f"})->job_timeout, 10min);
   EXPECT_EQ(Parse({"--slow"})->job_timeout, 15min);
@@ -74,7 +74,7 @@ TEST(conformance::ConformOptions, TestsMayTakeLongerElsewhere) {
   EXPECT_EQ(Parse({"--kubeconfig", "f", "--job-timeout", "3m"})->job_timeout, 3min);
 }
 
-TEST(conformance::ConformOptions, OthersAreHeldToWhatUpstreamPromises) {
+TEST(ConformOptions, OthersAreHeldToWhatUpstreamPromises) {
   const auto profile = [](const std::vector<std::string>& arguments) { return Parse(arguments)->selection.profile; };
   EXPECT_EQ(profile({"--kubeconfig", "f"}), "upstream");
   EXPECT_EQ(profile({"--kubeconfig", "f", "--profile", "roadmap"}), "roadmap");
@@ -82,7 +82,7 @@ TEST(conformance::ConformOptions, OthersAreHeldToWhatUpstreamPromises) {
   EXPECT_EQ(profile({}), "");
 }
 
-TEST(conformance::LeftOut, CountsBehavioursByReason) {
+TEST(LeftOut, CountsBehavioursByReason) {
   const auto without = [](const char* id, const reports::Lack& lack) {
     reports::TestResult result{.id = id};
     reports::LeaveOut(result, lack);
@@ -134,13 +134,13 @@ TEST(CleanUp, SparesAClusterThatIsCalledLikeARun) {
   EXPECT_FALSE(t.Get(client::kNamespaces, "renamed").ok()) << "it has the label of a run";
 }
 
-TEST(conformance::ConformOptions, RerunFailedTakesAFolderOrTheLatest) {
+TEST(ConformOptions, RerunFailedTakesAFolderOrTheLatest) {
   EXPECT_EQ(Parse({"--rerun-failed"})->rerun_from, "runs/latest");
   EXPECT_EQ(Parse({"--rerun-failed=x"})->rerun_from, "x");
   EXPECT_EQ(Parse({})->rerun_from, "");
 }
 
-TEST(conformance::ConformOptions, SayInOneLineWhatIsWrong) {
+TEST(ConformOptions, SayInOneLineWhatIsWrong) {
   struct {
     std::vector<std::string> arguments;
     std::string error;
@@ -280,7 +280,7 @@ TEST(JobResults, AJobWithoutResultFailedWithItsLastWords) {
               HasSubstr("truncated"));
 }
 
-TEST(conformance::Progress, CountsJobsAndFailures) {
+TEST(Progress, CountsJobsAndFailures) {
   const Time start{};
   conformance::Progress progress(false, start);
   progress.Expect(6);
@@ -289,7 +289,7 @@ TEST(conformance::Progress, CountsJobsAndFailures) {
   EXPECT_EQ(progress.Line(start + 2s), "[2/6] 1 failed, 2s");
 }
 
-TEST(conformance::FaultTally, CountsTestsThatAFaultBit) {
+TEST(FaultTally, CountsTestsThatAFaultBit) {
   conformance::FaultTally tally;
   EXPECT_EQ(tally.Table(), "");
   reports::TestResult result;
@@ -316,7 +316,7 @@ TEST(Mutants, NameTestsThatExist) {
   }
 }
 
-TEST(conformance::KillMatrix, SurvivesItsFile) {
+TEST(KillMatrix, SurvivesItsFile) {
   conformance::KillMatrix matrix;
   matrix.rows.push_back({"m", "raft", "breaks it", true, true, {"a/b/c"}, {"d/e/f"}, {"g/h/i"}, {"j/k/l"}, 7});
   const auto read = conformance::ParseKillMatrix(conformance::PrintKillMatrixJson(matrix));
@@ -326,7 +326,7 @@ TEST(conformance::KillMatrix, SurvivesItsFile) {
   EXPECT_FALSE(conformance::ParseKillMatrix("[]").ok());
 }
 
-TEST(conformance::KillMatrix, NamesWhatNoMutantFails) {
+TEST(KillMatrix, NamesWhatNoMutantFails) {
   conformance::KillMatrix matrix;
   const std::vector<std::string> all = conformance::Unproven(matrix);
   ASSERT_FALSE(all.empty());
@@ -334,7 +334,7 @@ TEST(conformance::KillMatrix, NamesWhatNoMutantFails) {
   EXPECT_EQ(conformance::Unproven(matrix), std::vector<std::string>(all.begin() + 1, all.end()));
 }
 
-TEST(conformance::KillMatrix, AMutantIsAsExpectedWhenAllThatIsNamedNoticesAndFaultsAreNeeded) {
+TEST(KillMatrix, AMutantIsAsExpectedWhenAllThatIsNamedNoticesAndFaultsAreNeeded) {
   const conformance::MutantRow good{.killed = true, .by = {"a"}};
   EXPECT_TRUE(good.AsExpected());
   EXPECT_FALSE(conformance::MutantRow{}.AsExpected());
@@ -363,7 +363,7 @@ TEST(RegisteredNodes, AreEnoughWithoutTheTestImage) {
   EXPECT_GT(tests, 0);
 }
 
-TEST(conformance::LeftOut, NamesTheWaysToTheTestImage) {
+TEST(LeftOut, NamesTheWaysToTheTestImage) {
   EXPECT_THAT(conformance::LeftOut({{.id = "a/b/c", .reason = reports::Reason::kNoImage}}),
               HasSubstr("kubeproof image push"));
   EXPECT_THAT(conformance::LeftOut({{.id = "a/b/c", .reason = reports::Reason::kCapability, .lacking = "dns"}}),

@@ -19,9 +19,9 @@ namespace kp::cli {
 reports::RunRecord BeginRun(const std::vector<std::string>& arguments);
 
 enum class DefaultDirectory {
-  kNone,             // files are written only to a directory that the user names
-  kNew,              // runs/TIME; runs/latest stays as it is
-  reports::kLatest,  // runs/TIME, which runs/latest then points to
+  kNone,    // files are written only to a directory that the user names
+  kNew,     // runs/TIME; runs/latest stays as it is
+  kLatest,  // runs/TIME, which runs/latest then points to
 };
 
 struct Conclusion {
