@@ -27,11 +27,39 @@ WatchChecker Follow(const Operation& watch) {
   return checker;
 }
 
+// Adds the change, if any, that a put or a deletion of one key has made.
+void AddWrite(std::string_view function, const api::Value& request, const api::Value& response, int64_t revision,
+              std::set<WatchEvent>& known) {
+  const bool has_deleted = function == "delete" && request["end"].empty() && response["deleted"].AsInt() > 0;
+  if (function == "put" || has_deleted) known.insert({revision, request["key"].str(), has_deleted});
+}
+
+// The log keeps one change for each key and revision. Writers and watchers may disagree about its type, so the result
+// also has the version of each of them.
 std::set<WatchEvent> KnownChanges(const std::vector<Operation>& operations) {
   std::set<WatchEvent> known;
   const checkers::store::Log log = checkers::store::ReadLog(operations);
   for (const auto& [key, changes] : log.keys()) {
     for (const auto& [revision, change] : changes) known.insert({revision, key, change.deleted});
+  }
+  for (const Operation& operation : operations) {
+    if (operation.outcome != history::EventType::kOk) continue;
+    const api::Value& responses = operation.output["responses"];
+    const int64_t revision = operation.output["revision"].AsInt();
+    if (operation.function == "watch") {
+      for (const api::Value& response : responses.items()) {
+        for (const WatchEvent& event : EventsOfResponse(response)) known.insert(event);
+      }
+    } else if (operation.function == "txn") {
+      const api::Value& steps = operation.input[operation.output["succeeded"].AsBool() ? "then" : "else"];
+      for (size_t i = 0; i < steps.size(); ++i) {
+        for (const api::Member& step : steps[i].members()) {
+          AddWrite(step.key.text(), step.value, responses[i][step.key.text()], revision, known);
+        }
+      }
+    } else {
+      AddWrite(operation.function, operation.input, operation.output, revision, known);
+    }
   }
   return known;
 }

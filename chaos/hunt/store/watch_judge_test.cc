@@ -57,6 +57,25 @@ TEST(JudgeWatches, SeesWhatIsLostRepeatedOrDisordered) {
   EXPECT_THAT(Kinds(2, {Created(9), Notice(5), Puts({2})}), ElementsAre("event-after-notice"));
 }
 
+TEST(JudgeWatches, AnEventMustHaveTheTypeOfTheAcknowledgedWrite) {
+  const auto judge = [](const char* type, const Operation& write) {
+    const Value event = Obj({{"type", type}, {"kv", Obj({{"key", "k"}, {"mod", 3}})}});
+    const Value response = Obj({{"revision", 3}, {"events", api::Arr({event})}});
+    const Operation watch =
+        Done("watch", Obj({{"revision", 2}}), Obj({{"responses", api::Arr({Created(9), response})}}));
+    return JudgeWatches({watch, write}, 1, 1).size();
+  };
+  const Operation txn = Done(
+      "txn", Obj({{"then", api::Arr({Obj({{"put", Obj({{"key", "k"}})}})})}}),
+      Obj({{"revision", 3}, {"succeeded", true}, {"responses", api::Arr({Obj({{"put", Value::EmptyObject()}})})}}));
+  EXPECT_EQ(judge("put", Write("delete", 3)), 1U);
+  EXPECT_EQ(judge("delete", Write("put", 3)), 1U);
+  EXPECT_EQ(judge("delete", txn), 1U);
+  EXPECT_EQ(judge("delete", Write("delete", 3)), 0U);
+  EXPECT_EQ(judge("put", Write("put", 3)), 0U);
+  EXPECT_EQ(judge("put", txn), 0U);
+}
+
 TEST(JudgeWatches, ANoticePromisesThatNothingIsMissing) {
   EXPECT_THAT(Kinds(2, {Created(9), Notice(5)}, {Write("put", 3)}), ElementsAre("event-after-notice"));
   EXPECT_THAT(Kinds(2, {Created(9), Puts({4}), Notice(5)}, {Write("put", 3)}), ElementsAre("event-lost"));
