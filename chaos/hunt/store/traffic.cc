@@ -123,4 +123,10 @@ StoreLoad LeaseTraffic(uint64_t seed) {
   return {.clients = 12, .timeout = 2s, .seed = seed, .next = next, .on_completion = pause};
 }
 
+int64_t CountRenewals(const std::vector<Event>& events) {
+  return std::ranges::count_if(events, [](const Event& event) {
+    return event.type == EventType::kOk && event.function == "keep-alive" && event.value["ttl"].AsInt() > 0;
+  });
+}
+
 }  // namespace kp::chaos

@@ -20,4 +20,7 @@ StoreLoad Traffic(const TrafficPlan& plan, Duration end, uint64_t seed);
 // Each client puts a key with a lease, and then reads the key several times between two renewals.
 StoreLoad LeaseTraffic(uint64_t seed);
 
+// Returns how many keep-alive requests have renewed a lease. The store answers with a TTL of 0 if the lease is gone.
+int64_t CountRenewals(const std::vector<history::Event>& events);
+
 }  // namespace kp::chaos

@@ -120,7 +120,7 @@ RoundEnd RunLeases(Session& session, Random random, Duration time) {
                                            .most_duration = 8s}};
   std::vector<Event> events;
   const RoundEnd end = UnderFaults(session, LeaseTraffic(random.Next()), faults, time, events);
-  const int64_t renewals = CountSuccesses(events, {"keep-alive"});
+  const int64_t renewals = CountRenewals(events);
   session.Note("traffic", api::Obj({{"renewals", renewals}}));
   const Result<checkers::Verdict> verdict = (*checkers::FindChecker("lease"))->Check(events);
   CHECK(verdict.ok()) << verdict.status().message();
