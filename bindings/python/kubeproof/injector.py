@@ -297,7 +297,9 @@ class Injector:
         except Exception as error:
             self._close(injection, _last_line(error))
             raise
-        objection = objection if injection.needs_effect else outcome.get("deviation", "")
+        # A part of a larger fault may hit nothing. If it hits only probes, the test's own traffic has bypassed it.
+        if not injection.needs_effect and (injection.is_aid or not outcome.get("hit_only_probes")):
+            objection = outcome.get("deviation", "")
         problem = objection and f"{injection.name} {objection}"
         self._close(injection, problem, outcome.get("description", ""), limits)
         if problem and not injection.is_aid:  # the fault that it aids may delete its pod

@@ -62,6 +62,14 @@ def test_outside_of_a_run_probes_count_if_the_pod_reacts(sim):
 
 
 @pytest.mark.kubeproof(nodes=1, members=1)
+def test_a_part_of_a_larger_fault_is_no_evidence_if_it_hit_only_probes(sim):
+    part = sim.faults._prepare("delay", deploy(sim)[0], {"amount": 0.01})
+    part.needs_effect = False  # like the partition of lose_node, which needs real containers
+    with pytest.raises(kp.NoEffect, match=ONLY_PROBES), sim.faults._holding(part):
+        sim.sleep(5)
+
+
+@pytest.mark.kubeproof(nodes=1, members=1)
 @pytest.mark.parametrize("fault, fields, expect, outcome, says", [
     ("delay", {"amount": 0.01}, "self.spec.replicas == 3", "inconclusive", True),
     ("delay", {"amount": 0.01}, "self.status.availableReplicas >= 2", "pass", False),
