@@ -50,6 +50,11 @@ class Cluster(Held):
                        reader.number, runner.number, store_endpoints)
 
     @staticmethod
+    def reach(kubeconfig: str, context: str) -> Cluster:
+        """Returns a connection that logs in by itself, and does so again when its credentials expire."""
+        return Cluster("cluster.reach", kubeconfig, context)
+
+    @staticmethod
     def connect_store(endpoints: list[str]) -> Cluster:
         """A running store."""
         return Cluster("cluster.connect_store", endpoints)

@@ -16,11 +16,15 @@ bool Idleness::WaitOr(int other) const {
 
 Idleness BackgroundLoops::Turn() {
   std::erase_if(loops_, [](const auto& loop) { return loop.expired(); });
+  for (const auto& weak : loops_) {
+    const auto loop = weak.lock();
+    if (loop && !loop->stopped()) loop->Turn(Duration(0));
+  }
+  // A loop may have posted a task to one whose turn came earlier.
   Idleness idleness{.time = 1h};
   for (const auto& weak : loops_) {
     const auto loop = weak.lock();
     if (!loop || loop->stopped()) continue;
-    loop->Turn(Duration(0));
     idleness.descriptors.push_back(loop->descriptor());
     idleness.time = loop->IdleTime(idleness.time);
   }

@@ -6,6 +6,7 @@
 #include "bindings/python/core/method.h"
 #include "chaos/api/component_doors.h"
 #include "chaos/api/forwarded_api.h"
+#include "chaos/experiments/host/experiment_cluster.h"
 #include "fixtures/backends/cluster/default_storage.h"
 #include "fixtures/backends/start_cluster.h"
 #include "fixtures/control/controlled_cluster.h"
@@ -84,6 +85,12 @@ api::Value Connect(Session& session, int64_t number, const std::vector<api::Valu
   return KeepCluster(session, number, Must(fixtures::StartCluster(options)));
 }
 
+// Connects as an undo guard does: the core logs in by itself, and logs in again when the credentials expire.
+api::Value Reach(Session& session, int64_t number, const std::string& kubeconfig, const std::string& context) {
+  return KeepCluster(session, number,
+                     Must(chaos::ReachCluster({.kubeconfig = kubeconfig, .context = context})).cluster);
+}
+
 api::Value ConnectStore(Session& session, int64_t number, const std::vector<std::string>& endpoints) {
   return KeepCluster(session, number,
                      Must(fixtures::StartCluster(fixtures::ForeignStoreOptions{.endpoints = endpoints})));
@@ -156,7 +163,8 @@ api::Value WhenReady(Session& session, int64_t number, const HeldCluster& held, 
     awaited->Withdraw(turn);
     call();
   });
-  awaited->OnReady(turn, [&env, timer, call] {
+  awaited->OnReady(turn, [&env, weak = std::weak_ptr(held), timer, call] {
+    if (weak.expired()) return;  // the result may come from the loop of another connection
     env.Cancel(timer);
     env.Post(call);
   });
@@ -205,6 +213,7 @@ bool Pump(Session& session, const Held& held, const std::function<bool()>& done,
 void AddClusters(Methods& methods) {
   methods["cluster.simulate"] = MethodOf(Simulate);
   methods["cluster.connect"] = MethodOf(Connect);
+  methods["cluster.reach"] = MethodOf(Reach);
   methods["cluster.connect_store"] = MethodOf(ConnectStore);
   methods["cluster.connect_control"] = MethodOf(ConnectControl);
   methods["cluster.start_agents"] = MethodOf(StartAgents);

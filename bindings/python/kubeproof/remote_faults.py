@@ -18,6 +18,7 @@ from .injection import CoreInjection, Injection, Outcome
 class _JournaledInjection(CoreInjection):
     """A fault with a journal in the cluster. `chaos stop` can end it, and a guard undoes it if the test is killed.
 
+    It has a connection of its own, because the credentials of the test's connection may expire before it is undone.
     `checked` says that such a fault was accepted earlier, so that a refusal concerns only this moment.
     """
 
@@ -28,11 +29,15 @@ class _JournaledInjection(CoreInjection):
 
     def _create(self) -> _kubeproof.Injection:
         try:
-            self._cluster._held.check_injection(self._experiment)
+            connection = _kubeproof.Cluster.reach(*self._access)
+        except (Error, ValueError) as error:
+            raise (NoEffect if self._checked else Error)(f"{self.name} was not injected: {error}") from None
+        try:
+            connection.check_injection(self._experiment)
         except (Error, ValueError) as error:  # pytest would skip the test for an Unsupported
             raise (NoEffect if self._checked else Error)(str(error)) from None
         try:
-            return _kubeproof.Injection(self._cluster._held, self._experiment, self._seed, *self._access)
+            return _kubeproof.Injection(connection, self._experiment, self._seed, *self._access)
         except Error as error:
             raise NoEffect(f"{self.name} was not injected: {error}") from None
 

@@ -1,4 +1,6 @@
 """Faults on a cluster that is known only by its kubeconfig."""
+import json
+import os
 import signal
 import subprocess
 import sys
@@ -60,6 +62,71 @@ def test_a_fault_is_undone_when_its_test_is_killed(remote):
     ended = subprocess.run([sys.executable, "-c", test, remote.kubeconfig], start_new_session=True, timeout=120)
     assert ended.returncode == -signal.SIGKILL
     remote.eventually(lambda: "interrupted" in chaos(remote, "history"))
+    assert not is_cordoned(remote) and not journals(remote)
+
+
+ACCOUNTS = "/api/v1/namespaces/default/serviceaccounts"
+
+
+def write_credential(cluster, account, path):
+    """Writes the token of a new administrator as an exec plugin prints it. Deleting the account ends the token."""
+    cluster.request("POST", ACCOUNTS, {"metadata": {"name": account}})
+    cluster.create({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding",
+                    "metadata": {"name": f"test-{account}"},
+                    "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole",
+                                "name": "cluster-admin"},
+                    "subjects": [{"kind": "ServiceAccount", "namespace": "default", "name": account}]})
+    issued = cluster.request("POST", f"{ACCOUNTS}/{account}/token",
+                             {"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "spec": {}})
+    path.write_text(json.dumps({"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential",
+                                "status": {"token": issued["status"]["token"]}}))
+    return path
+
+
+def write_plugin_kubeconfig(cluster, path):
+    """Writes a kubeconfig whose exec plugin prints the file that $CREDENTIAL names."""
+    config = _kubeproof.current.get().ask("parse_yaml", cluster.kubeconfig.read_text(), "")[0]
+    config["users"][0]["user"] = {"exec": {"apiVersion": "client.authentication.k8s.io/v1", "interactiveMode": "Never",
+                                           "command": "sh", "args": ["-c", 'cat "$CREDENTIAL"']}}
+    path.write_text(json.dumps(config))
+    return path
+
+
+def run_script(script, *arguments, **environment):
+    """Returns the exit code of a test that has a process and a core of its own."""
+    command = [sys.executable, "-c", f"import os, sys, _kubeproof, kubeproof as kp\n{script}", *arguments]
+    return subprocess.run(command, env={**os.environ, **environment}, start_new_session=True, timeout=120).returncode
+
+
+def test_a_fault_is_undone_after_its_token_has_expired(remote, tmp_path):
+    script = f"""
+administrator, cluster = (kp.connect(path, allow_disruptive=True) for path in sys.argv[1:3])
+
+def is_refused():
+    try:
+        cluster.request("GET", "/api/v1/nodes")
+    except kp.ApiError as error:
+        return error.code == 401
+    return False
+
+with cluster.faults.inject("cordon"):
+    os.replace(sys.argv[3], os.environ["CREDENTIAL"])
+    administrator.request("DELETE", "{ACCOUNTS}/expiring")
+    administrator.eventually(is_refused)
+"""
+    first, second = (write_credential(remote, name, tmp_path / name) for name in ("expiring", "renewed"))
+    kubeconfig = write_plugin_kubeconfig(remote, tmp_path / "kubeconfig")
+    assert run_script(script, remote.kubeconfig, kubeconfig, second, CREDENTIAL=str(first)) == 0
+    assert not is_cordoned(remote) and not journals(remote)
+
+
+def test_a_fault_is_refused_if_the_login_fails(remote, tmp_path, monkeypatch):
+    credential = write_credential(remote, "logged-out", tmp_path / "credential")
+    monkeypatch.setenv("CREDENTIAL", str(credential))
+    with kp.connect(write_plugin_kubeconfig(remote, tmp_path / "kubeconfig"), allow_disruptive=True) as cluster:
+        credential.unlink()
+        with pytest.raises(kp.Error, match="cordon was not injected"), cluster.faults.inject("cordon"):
+            pytest.fail("the block must not run")
     assert not is_cordoned(remote) and not journals(remote)
 
 
