@@ -12,6 +12,7 @@ from typing import Any, Callable, Optional
 
 from .held import Awaited, Held, seconds_of, seed_of, text_of
 from .session import Function, current
+from .transports import core_environment
 
 
 class Cluster(Held):
@@ -51,7 +52,13 @@ class Cluster(Held):
 
     @staticmethod
     def reach(kubeconfig: str, context: str) -> Cluster:
-        """Returns a connection that logs in by itself, and does so again when its credentials expire."""
+        """Returns a connection that logs in by itself, and does so again when its credentials expire.
+
+        The connection and the guards of its faults see the environment variables that this process has now.
+        """
+        session = current.get()
+        if session.transport.name == "socket":  # the module shares them
+            session.ask("set_environment", [[text_of(part) for part in pair] for pair in core_environment().items()])
         return Cluster("cluster.reach", kubeconfig, context)
 
     @staticmethod

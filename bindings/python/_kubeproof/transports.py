@@ -24,6 +24,11 @@ class Lost(Exception):
     """The core has gone."""
 
 
+def core_environment() -> dict[str, str]:
+    """Returns the environment variables for a core that is a child process."""
+    return {**os.environ, "KUBEPROOF_MUTANT": ""}
+
+
 class ModuleTransport:
     """The extension module. A process can use it only once: a forked child finds it in an unknown state."""
 
@@ -62,7 +67,7 @@ class SocketTransport:
         with theirs:
             # Ctrl-C is for Python alone: it stops the request, not the process.
             self.process = subprocess.Popen(command, stdin=theirs.fileno(), start_new_session=True,
-                                            pass_fds=[notifications], env={**os.environ, "KUBEPROOF_MUTANT": ""})
+                                            pass_fds=[notifications], env=core_environment())
         os.close(notifications)
         self._parts: list[bytes] = []
         self._lines: deque[bytes] = deque()

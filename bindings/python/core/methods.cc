@@ -1,6 +1,7 @@
 #include "bindings/python/core/methods.h"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "bindings/python/core/guests.h"
 #include "bindings/python/core/held_cluster.h"
@@ -34,6 +35,16 @@ api::Value SetMutant(Session&, const std::string& name) {
   return nullptr;
 }
 
+// Replaces the environment with pairs of name and value. It is only for a core that has its own process.
+api::Value SetEnvironment(Session&, const std::vector<std::vector<Bytes>>& variables) {
+  clearenv();
+  for (const std::vector<Bytes>& pair : variables) {
+    // tidy: allow environment, because credential plugins and forked guards inherit it
+    setenv(pair.at(0).text.c_str(), pair.at(1).text.c_str(), /*overwrite=*/1);
+  }
+  return nullptr;
+}
+
 // Every document of a manifest; of a file, errors name its path.
 api::Value ParseYaml(Session&, const Bytes& bytes, const std::string& path) {
   const std::string plain = Must(api::PlainText(bytes.text, path.empty() ? "the manifest" : path));
@@ -51,6 +62,7 @@ Methods AllMethods(std::string_view version) {
   methods["version"] = [version](Session&, api::View<api::Value>) { return api::Value(version); };
   methods["drop"] = MethodOf(Drop);
   methods["set_mutant"] = MethodOf(SetMutant);
+  methods["set_environment"] = MethodOf(SetEnvironment);
   methods["parse_yaml"] = MethodOf(ParseYaml);
   AddClusters(methods);
   AddGuests(methods);

@@ -130,6 +130,20 @@ def test_a_fault_is_refused_if_the_login_fails(remote, tmp_path, monkeypatch):
     assert not is_cordoned(remote) and not journals(remote)
 
 
+def test_the_guard_logs_in_with_the_current_environment_of_the_test(remote, tmp_path):
+    script = """
+_kubeproof.current.get().ask("version")  # the core starts without the variable
+os.environ["CREDENTIAL"] = sys.argv[2]
+with kp.connect(sys.argv[1], allow_disruptive=True).faults.inject("cordon"):
+    os.killpg(0, 9)
+"""
+    credential = write_credential(remote, "late", tmp_path / "credential")
+    kubeconfig = write_plugin_kubeconfig(remote, tmp_path / "kubeconfig")
+    assert run_script(script, kubeconfig, credential, KUBEPROOF_TRANSPORT="socket") == -signal.SIGKILL
+    remote.eventually(lambda: not is_cordoned(remote) and not journals(remote))
+    remote.eventually(lambda: "not ended" not in chaos(remote, "history"))
+
+
 def test_delete_object_is_refused_before_anything_is_deleted(remote):
     remote.create({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "kept"}})
     with pytest.raises(kp.UnsupportedFault, match="kp.Experiment"):
