@@ -14,12 +14,19 @@ bool Idleness::WaitOr(int other) const {
   return ppoll(watched.data(), watched.size(), &timeout, nullptr) > 0 && watched[0].revents != 0;
 }
 
-Idleness BackgroundLoops::Turn() {
+void BackgroundLoops::TurnOthers(const runtime::posix::EventLoop* running) {
+  if (is_turning_) return;
+  is_turning_ = true;
   std::erase_if(loops_, [](const auto& loop) { return loop.expired(); });
   for (const auto& weak : loops_) {
     const auto loop = weak.lock();
-    if (loop && !loop->stopped()) loop->Turn(Duration(0));
+    if (loop && loop.get() != running && !loop->stopped()) loop->Turn(Duration(0));
   }
+  is_turning_ = false;
+}
+
+Idleness BackgroundLoops::Turn() {
+  TurnOthers(nullptr);
   // A loop may have posted a task to one whose turn came earlier.
   Idleness idleness{.time = 1h};
   for (const auto& weak : loops_) {

@@ -1,5 +1,6 @@
 // The event loops of a session's real clusters. They run between requests, so that proxies, port forwarding and the
-// orders of agents keep working while Python waits in another library.
+// orders of agents keep working while Python waits in another library. They also run while a request waits for another
+// cluster.
 #pragma once
 
 #include <memory>
@@ -29,9 +30,13 @@ class BackgroundLoops {
   bool empty() const { return loops_.empty(); }
   // Does the work that is due, without waiting.
   Idleness Turn();
+  // Does the same within a request, except for `running`, which may be null. It does nothing if a loop calls it during
+  // Turn or TurnOthers.
+  void TurnOthers(const runtime::posix::EventLoop* running);
 
  private:
   std::vector<std::weak_ptr<runtime::posix::EventLoop>> loops_;
+  bool is_turning_ = false;
 };
 
 }  // namespace kp::python

@@ -19,12 +19,21 @@ namespace {
 
 api::Value NowOf(const Held& held) { return Seconds(held.cluster().env().Now().time_since_epoch()); }
 
+// Many requests run only the loop of their own cluster, so each loop regularly gives the others a turn.
+void ShareTurns(BackgroundLoops& loops, runtime::posix::EventLoop& own) {
+  own.After(100ms, [&loops, &own] {
+    loops.TurnOthers(&own);
+    ShareTurns(loops, own);
+  });
+}
+
 // The back end, and the cluster's time.
 api::Value KeepCluster(Session& session, int64_t number, std::unique_ptr<fixtures::Cluster> cluster,
                        std::shared_ptr<chaos::BrokenApi> api = std::make_shared<chaos::BrokenApi>()) {
   const auto held = std::make_shared<Held>(std::move(cluster), std::move(api));
   if (auto* real = dynamic_cast<runtime::posix::PosixEnv*>(&held->cluster().env())) {
     session.loops().Add({held, &real->loop()});
+    ShareTurns(session.loops(), real->loop());
   }
   session.Keep(number, held);
   return api::Arr({BackendName(held->cluster().backend()), NowOf(*held)});
@@ -196,6 +205,10 @@ Duration FromSeconds(double seconds) {
   return std::chrono::round<Duration>(std::chrono::duration<double>(std::clamp(seconds, -kMost, kMost)));
 }
 
+void TurnRealClusters(Session& session, const Held& held) {
+  if (held.cluster().backend() == fixtures::Backend::kSim) session.loops().TurnOthers(nullptr);
+}
+
 bool Pump(Session& session, const Held& held, const std::function<bool()>& done, Duration budget) {
   if (budget < Duration::zero()) Raise({Code::kInvalidArgument, "the duration must not be negative"});
   fixtures::Cluster& cluster = held.cluster();
@@ -204,6 +217,7 @@ bool Pump(Session& session, const Held& held, const std::function<bool()>& done,
   for (;;) {
     const Duration now = std::min(slice, budget);
     const bool finished = cluster.Pump([&] { return session.raised() || done(); }, now);
+    TurnRealClusters(session, held);
     if (session.IsStopped()) throw Raised();
     budget -= now;
     if (finished || budget <= Duration::zero()) return finished;

@@ -38,9 +38,13 @@ api::Value ExperimentNeeds(Session&, const HeldCluster& held, const api::Value& 
 // Returns the text of results.json. The kubeconfigs are for the commands of probes, and for programs.
 api::Value PlayExperiment(Session& session, const HeldCluster& held, const api::Value& source, uint64_t seed,
                           const std::string& kubeconfig, const std::string& program_kubeconfig) {
+  const auto stopped = [&] {
+    TurnRealClusters(session, *held);
+    return std::string(session.IsStopped() ? "by Ctrl-C" : "");
+  };
   const chaos::EngineOptions options{
       .cluster = chaos::BorrowedCluster{&held->cluster(), &held->api(), kubeconfig, program_kubeconfig},
-      .run = {.seed = seed, .stopped = [&session] { return std::string(session.IsStopped() ? "by Ctrl-C" : ""); }},
+      .run = {.seed = seed, .stopped = stopped},
       .header = {.mutant = ActiveMutant()}};
   return reports::RenderJson(Must(chaos::RunExperiment(ExperimentFor(source, *held), options)).record);
 }

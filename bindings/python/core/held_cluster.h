@@ -40,6 +40,10 @@ using HeldCluster = std::shared_ptr<Held>;
 // Of any sign; cut to 200 years.
 Duration FromSeconds(double seconds);
 
+// Gives the loops of real clusters a turn, if `held` is simulated. A request that runs a simulation calls it regularly,
+// so that their faults stay attended. The loop of a real cluster does that by itself.
+void TurnRealClusters(Session& session, const Held& held);
+
 // Lets the cluster run until `done`; false when `budget` passed before. Throws Raised when the request must end.
 bool Pump(Session& session, const Held& held, const std::function<bool()>& done, Duration budget);
 

@@ -1,8 +1,10 @@
 // Any fault that an experiment can have, held for as long as a test wants it.
 #include "bindings/python/core/held_cluster.h"
 #include "bindings/python/core/method.h"
+#include "chaos/agent/orders.h"
 #include "chaos/experiments/host/local_runs.h"
 #include "chaos/experiments/host/undo_guard.h"
+#include "chaos/experiments/runner/faults/rounded_text.h"
 #include "chaos/experiments/runner/forecast/experiment_plan.h"
 #include "chaos/experiments/runner/forecast/harm_forecast.h"
 #include "chaos/experiments/runner/held_fault.h"
@@ -13,6 +15,9 @@ namespace kp::python {
 namespace {
 
 constexpr Duration kPollInterval = 5ms;
+constexpr Duration kAttendanceInterval = 250ms;
+// After a longer pause of the event loop, agents may have dropped the order, and the journal's Lease may have expired.
+constexpr Duration kLongestPause = chaos::kForgetOrder - chaos::kRenewOrder;
 
 // An experiment with one fault, which Python has written.
 chaos::Experiment RoutedExperiment(const api::Value& source, const Held& held) {
@@ -55,7 +60,9 @@ class Injection : public Object {
   // On a user's cluster, the fault has a journal in the cluster until Close. A guard process undoes the fault if this
   // process dies, or if Python drops this object without closing it.
   Injection(const HeldCluster& cluster, const chaos::Experiment& experiment, uint64_t seed, const chaos::Ground& user)
-      : cluster_(cluster), poll_(cluster->cluster().env()) {
+      : cluster_(cluster), poll_(cluster->cluster().env()), attendance_(cluster->cluster().env()) {
+    const fixtures::Backend backend = cluster->cluster().backend();
+    needs_renewals_ = user.foreign() || (backend != fixtures::Backend::kSim && experiment.NeedsAgents(backend));
     const std::string run_id = user.foreign() ? cluster->cluster().env().random().NameSuffix(8) : "";
     held_ = Must(chaos::HeldFault::Make(cluster->cluster(), cluster->api(), experiment, seed, run_id));
     if (run_id.empty()) return;
@@ -74,6 +81,8 @@ class Injection : public Object {
   // Resolves with [what it hit, the names of its pods or nodes, ""], or with ["", [], why it did not begin].
   void Begin(const std::shared_ptr<Pending>& pending) {
     held_->Begin();
+    attended_ = cluster_->cluster().env().Now();
+    CheckAttendance();
     ResolveWhen(
         pending, [this] { return held_->is_decided(); },
         [&fault = held_->fault()] {
@@ -85,12 +94,22 @@ class Injection : public Object {
 
   // Resolves with OutcomeOfFault.
   void End(const std::shared_ptr<Pending>& pending) {
+    CheckAttendance();
     held_->fault().Release();
     ResolveWhen(
         pending, [this] { return held_->fault().over(); }, [this] { return OutcomeOfFault(held_->fault()); });
   }
 
  private:
+  // Aborts the fault if the loop has not run for too long, as during a long check of a history. It is then no evidence.
+  void CheckAttendance() {
+    if (!needs_renewals_ || !attended_ || held_->fault().stage() >= chaos::TimedFault::Stage::kEnding) return;
+    const Time now = cluster_->cluster().env().Now();
+    const Duration pause = now - *std::exchange(attended_, now);
+    if (pause <= kLongestPause) return attendance_.Start(kAttendanceInterval, [this] { CheckAttendance(); });
+    held_->fault().Abort("this process was busy or paused, and did not renew it for " + chaos::RoundedText(pause));
+  }
+
   void ResolveWhen(const std::shared_ptr<Pending>& pending, const std::function<bool()>& done,
                    const std::function<api::Value()>& result) {
     if (done()) return pending->Resolve([value = result()] { return value; });
@@ -101,6 +120,9 @@ class Injection : public Object {
   std::optional<chaos::UndoGuard> guard_;
   std::unique_ptr<chaos::HeldFault> held_;
   runtime::Timer poll_;
+  bool needs_renewals_ = false;
+  std::optional<Time> attended_;  // the last time at which the loop ran, from Begin on
+  runtime::Timer attendance_;
 };
 
 // {"name", "lasts", "of_api", "of_processes", "needs_agents"}

@@ -24,8 +24,10 @@ api::Value Run(Session& session, int64_t number, const HeldCluster& held, const 
                             .rate = rate,
                             .seed = seed,
                             .until_bad = true};
-  options.observe = [&session, seen = 0](const auto&) mutable {
-    return ++seen % kStopPeriod != 0 || !session.IsStopped();
+  options.observe = [&session, &held, seen = 0](const auto&) mutable {
+    if (++seen % kStopPeriod != 0) return true;
+    TurnRealClusters(session, *held);
+    return !session.IsStopped();
   };
   workloads::FreshKeySpace key_space(held->cluster());
   chaos::RunResult done = Must(chaos::Run(held->cluster(), options));

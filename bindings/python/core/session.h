@@ -69,7 +69,8 @@ class Session {
   BackgroundLoops& loops() { return loops_; }
 
   void Keep(int64_t number, std::shared_ptr<Object> object) { objects_[number] = std::move(object); }
-  void Drop(int64_t number) { objects_.erase(number); }
+  // The object is destroyed after it has left the map, because its destructor may run loops that drop others.
+  void Drop(int64_t number) { const auto dropped = objects_.extract(number); }
   // Raises a TypeError when there is none of this kind.
   template <typename T>
   std::shared_ptr<T> Find(int64_t number) const {

@@ -4,6 +4,8 @@ import os
 import signal
 import subprocess
 import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -53,6 +55,45 @@ def test_chaos_stop_ends_a_fault_while_its_block_goes_on(remote):
         assert "python-cordon has ended" in chaos(remote, "stop")
         assert not is_cordoned(remote) and not journals(remote)
     assert "not ended" not in chaos(remote, "history")
+
+
+def test_chaos_stop_ends_a_fault_while_another_cluster_runs(remote):
+    class Woken(Exception):
+        pass
+
+    def wake(*_):
+        raise Woken
+
+    def stop():
+        try:
+            return chaos(remote, "stop")
+        finally:
+            signal.pthread_kill(threading.main_thread().ident, signal.SIGUSR1)
+
+    previous = signal.signal(signal.SIGUSR1, wake)
+    try:
+        with kp.simulate(store_only=True) as other, ThreadPoolExecutor() as pool:
+            with pytest.raises(kp.NoEffect, match="it was stopped by"), remote.faults.inject("cordon"):
+                with pytest.raises(Woken):
+                    stopping = pool.submit(stop)
+                    other.sleep(1e8)
+                assert "python-cordon has ended" in stopping.result()
+    finally:
+        signal.signal(signal.SIGUSR1, previous)
+
+
+def test_a_fault_that_nobody_renewed_is_no_evidence(remote):
+    script = """
+import pytest, signal, time
+cluster = kp.connect(sys.argv[1], allow_disruptive=True)
+core = _kubeproof.current.get().transport.process
+with pytest.raises(kp.NoEffect, match="did not renew it"), cluster.faults.inject("cordon"):
+    core.send_signal(signal.SIGSTOP)
+    time.sleep(8.5)  # the pause is the input of this test
+    core.send_signal(signal.SIGCONT)
+"""
+    assert run_script(script, remote.kubeconfig, KUBEPROOF_TRANSPORT="socket") == 0
+    assert not is_cordoned(remote) and not journals(remote)
 
 
 def test_a_fault_is_undone_when_its_test_is_killed(remote):
