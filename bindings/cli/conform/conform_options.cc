@@ -413,8 +413,7 @@ Result<ConformCommand> ParseConformCommand(int argc, char** argv) {
   if (flags.Given("baseline") && options.baseline.empty()) return Invalid("--baseline must not be empty");
   if (flags.Given("tests") && options.tests.empty()) return Invalid("--tests must not be empty");
   if (Status status = MakeSense(texts, options); !status.ok()) return status;
-  // Of one member nothing may be broken.
-  if (options.shape.faults && !flags.Given("members")) options.shape.members = 3;
+  if (options.shape.faults && !flags.Given("members")) options.shape.members = kMembersUnderFaults;
   if (Status status = Validate(options); !status.ok()) return status;
   if (Status status = CheckModes(flags, options); !status.ok()) return status;
   return Finished(std::move(options), {argv, argv + argc});

@@ -10,6 +10,9 @@
 
 namespace kp::cli {
 
+// The default size of the store with --faults. No fault may hit a store that has only one member.
+inline constexpr int kMembersUnderFaults = 3;
+
 struct ConformCommand : conformance::ConformOptions {
   // CompleteConformCommand turns these into fields of `shape`.
   StockFlags stock;

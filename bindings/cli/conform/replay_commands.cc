@@ -54,7 +54,7 @@ std::string BundledFlags(const ConformCommand& command, const std::string& backe
   flags += FlagIf(shape.faults, "faults") + FlagWith("experiment", shape.experiment);
   if (!is_sim)
     flags += FlagIf(shape.slow, "slow") + FlagIf(shape.real_containers, "real-containers") + FlagWith("cni", shape.cni);
-  flags += FlagWith("members", shape.members, shape.faults ? 3 : usual.members);
+  flags += FlagWith("members", shape.members, shape.faults ? kMembersUnderFaults : usual.members);
   if (is_sim && shape.tls != usual.tls)
     flags += shape.tls == conformance::TlsChoice::kAlways ? " --tls always" : " --tls never";
   flags += FlagWith("ip-family", shape.ip_family, usual.ip_family) + FlagWith("nodes", shape.nodes, usual.nodes);
@@ -79,6 +79,11 @@ std::string ConformReplayCommand(const ConformCommand& command, const conformanc
   line += FlagIf(!job.tolerates_contradictions, "strict");
   if (job.exact_messages) line += *job.exact_messages ? " --messages exact" : " --messages any";
   return line;
+}
+
+std::string ConformBatchCommand(const ConformCommand& command) {
+  return "kubeproof conform" + BundledFlags(command, std::string(fixtures::BackendName(command.backends.front()))) +
+         FlagWith("id", Join(command.selection.ids, ",")) + " --seed " + std::to_string(command.seed);
 }
 
 std::string ConformCleanUpCommand(const conformance::ClusterShape& shape, const std::string& mark) {

@@ -13,4 +13,7 @@ std::string ConformReplayCommand(const ConformCommand& command, const conformanc
 // Returns the command that removes the objects of the run with this mark, or of all ended runs for "".
 std::string ConformCleanUpCommand(const conformance::ClusterShape& shape, const std::string& mark);
 
+// Returns the command that repeats a run of some IDs on one backend of the bundled cluster.
+std::string ConformBatchCommand(const ConformCommand& command);
+
 }  // namespace kp::cli

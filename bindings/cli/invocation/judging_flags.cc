@@ -138,6 +138,8 @@ int RunJudgingCommand(const CommandRow& command, int argc, char** argv, const st
   return Complain(command.name, "-o " + judging.format + " prints a verdict, but nothing was judged", kUsage);
 }
 
+void ForgetJudgingFlags() { OfThisProcess() = {}; }
+
 bool IsVerbose() { return OfThisProcess().is_verbose; }
 
 reports::TerminalStyle StyleOf(int descriptor) {

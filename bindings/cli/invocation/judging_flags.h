@@ -17,6 +17,9 @@ namespace kp::cli {
 // Calls `run` without the shared flags, and then prints what -o asks for.
 int RunJudgingCommand(const CommandRow& command, int argc, char** argv, const std::function<int(int, char**)>& run);
 
+// For a forked child whose run is only a step of the command, so that the shared flags do not apply to it.
+void ForgetJudgingFlags();
+
 // Whether the user has asked for details on the terminal.
 bool IsVerbose();
 // For text that is printed on this descriptor.
