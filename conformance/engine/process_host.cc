@@ -21,7 +21,6 @@
 
 namespace kp::conformance {
 
-using chaos::FaultKind;
 using conformance::Capabilities;
 using conformance::Entry;
 using conformance::Job;
@@ -253,7 +252,6 @@ class ProcessHost : public BackendHost {
     if (!ingress.ok()) return SetupFailed(job, ingress.status());
     if (!shape_.faults || BreaksByItself(entry)) return RunJob(job, cluster);
     chaos::NemesisOptions nemesis_options{.seed = StableHash(job.behaviour.name(), job.seed)};
-    nemesis_options.schedule.choices = {{FaultKind::kKill}, {FaultKind::kPause}};
     if (stock_.any()) {
       nemesis_options.schedule.slow_restart = kStockRestart;
       nemesis_options.recovery = fixtures::kStockStartTimeout;
