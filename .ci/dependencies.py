@@ -103,7 +103,8 @@ ARROWS: dict[str, list[str]] = {
     "conformance": ["fixtures", "properties", "reports", BASE, "reference/api", "reference/cel", "reference/runtime",
                     "reference/client", "fixtures/host"],
     # It stands between a client and the API.
-    "chaos/api": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/transport", "reference/client"],
+    "chaos/api": ["chaos", "fixtures", BASE, "reference/api", "reference/runtime", "reference/transport",
+                  "reference/client"],
     "chaos/hunt/operators": ["chaos/api", "fixtures", "fixtures/host", "properties", "reports", BASE, "reference/api",
                              "reference/runtime", "reference/runtime/posix", "reference/transport", "reference/wire",
                              "reference/client", "reference/containers", "reference/containers/kernel",

@@ -6,6 +6,7 @@
 #include <functional>
 #include <optional>
 
+#include "chaos/api/client_fault.h"
 #include "fixtures/backends/simulated/sim_cluster.h"
 #include "reference/client/resources.h"
 
@@ -256,6 +257,16 @@ TEST_F(ApiDoorTest, WithholdsBookmarks) {
   const uint64_t none = broken_.Begin({.kind = FaultKind::kNoBookmarks}, "");
   EXPECT_EQ(bookmarks(), 0);
   EXPECT_EQ(broken_.End(none), 1U);
+}
+
+TEST_F(ApiDoorTest, AClientFaultHasAnEffectOnlyIfItHitsARequest) {
+  ASSERT_TRUE(Make(*client_, "own-1").ok());
+  EXPECT_FALSE(EndClientFault(BeginClientFault(cluster_.env(), broken_, {.kind = FaultKind::kConflict})));
+
+  std::unique_ptr<TimedFault> conflict = BeginClientFault(cluster_.env(), broken_, {.kind = FaultKind::kConflict});
+  EXPECT_EQ(Label("own-1").error().code(), 409);
+  EXPECT_TRUE(EndClientFault(std::move(conflict)));
+  EXPECT_TRUE(Label("own-1").ok());
 }
 
 TEST_F(ApiDoorTest, SlowsRequestsDown) {

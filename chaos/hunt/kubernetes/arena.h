@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "chaos/api/api_door.h"
+#include "chaos/api/client_fault.h"
 #include "chaos/hunt/kubernetes/calls.h"
 #include "chaos/hunt/kubernetes/observation.h"
 #include "chaos/hunt/kubernetes/played_kubelets.h"
@@ -129,7 +130,6 @@ class Arena {
   Time last_change_{};
   Time budget_checked_{};
   Conditions fault_ = {};
-  uint64_t api_fault_ = 0;
   std::string old_leader_;
   enum class Crash : unsigned char { kNone, kArmed, kDue, kDone } ordered_crash_ = Crash::kNone;
   std::optional<Symptom> crash_;
@@ -137,6 +137,7 @@ class Arena {
   std::string directory_;  // of a cluster of processes
   // The cluster calls back into the members above, and those below use it.
   std::unique_ptr<fixtures::Cluster> cluster_;
+  std::unique_ptr<chaos::TimedFault> api_fault_;
   std::unique_ptr<Calls> calls_;
   std::unique_ptr<Spares> spares_;
   std::unique_ptr<PlayedKubelets> kubelets_;

@@ -59,7 +59,8 @@ void Arena::BeginFault(const Conditions& conditions) {
   // If every write failed, the exponential backoff of a controller would outlast the hunt's patience.
   const bool fails_writes = kind == fixtures::FaultKind::kConflict || kind == fixtures::FaultKind::kLostAnswer;
   for (auto& [ns, seen] : observations_) seen.scheduler_met_errors |= fails_writes && fault_.component == "scheduler";
-  api_fault_ = broken_->Begin(
+  api_fault_ = chaos::BeginClientFault(
+      cluster_->env(), *broken_,
       {.kind = kind, .process = fault_.component, .probability = fails_writes ? 0.5 : 0, .resource = fault_.resource},
       revision);
 }
@@ -68,7 +69,7 @@ void Arena::BeginFault(const Conditions& conditions) {
 void Arena::DeepenFault() {
   if (fault_.fault != "stale-server") return;
   spares_->CutStore();
-  broken_->End(api_fault_);
+  chaos::EndClientFault(std::move(api_fault_));
   Settle(fault_.pause);
 }
 
@@ -78,7 +79,7 @@ bool Arena::EndFault() {
     return true;
   }
   if (fault_.fault == "stale-server") return RestartOnStaleServer();
-  if (!fault_.Crashes()) return broken_->End(api_fault_) > 0;
+  if (!fault_.Crashes()) return chaos::EndClientFault(std::move(api_fault_));
   if (std::exchange(ordered_crash_, Crash::kNone) != Crash::kDone) return false;
   if (fault_.fault == "failover") {
     AwaitUntil("the standby " + fault_.component + " leads", [this] {

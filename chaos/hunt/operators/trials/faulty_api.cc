@@ -90,16 +90,16 @@ void FaultyApi::BeginLife() {
 
 void FaultyApi::HoldEvents() {
   if (!watched_.empty()) Fire(FaultKind::kMissedEvents);
-  holding_ = broken_.Begin({FaultKind::kMissedEvents}, "");
+  holding_ = BeginClientFault(env_, broken_, {FaultKind::kMissedEvents});
 }
 
 void FaultyApi::ReleaseEvents() {
-  if (broken_.End(std::exchange(holding_, 0)) > 0) Fire(FaultKind::kMissedEvents);
+  if (EndClientFault(std::move(holding_))) Fire(FaultKind::kMissedEvents);
 }
 
 void FaultyApi::DelayEvents(bool delay) {
-  if (broken_.End(std::exchange(delaying_, 0)) > 0) Fire(FaultKind::kSlowWatch);
-  if (delay) delaying_ = broken_.Begin({.kind = FaultKind::kSlowWatch, .amount = kLate}, "");
+  if (EndClientFault(std::move(delaying_))) Fire(FaultKind::kSlowWatch);
+  if (delay) delaying_ = BeginClientFault(env_, broken_, {.kind = FaultKind::kSlowWatch, .amount = kLate});
 }
 
 bool FaultyApi::FireAtRest() {
@@ -244,7 +244,7 @@ bool FaultyApi::OnWritten(const Write& write, int status, const Value& response)
   if (is_effective) effective_writes_.push_back(write.target());
   const int ordinal = is_effective ? static_cast<int>(std::ranges::count(effective_writes_, write.target())) : 0;
   if (!watched_.empty() && Fire(FaultKind::kExpiredWatch, write, ordinal))
-    broken_.End(broken_.Begin({FaultKind::kExpiredWatch}, ""));
+    EndClientFault(BeginClientFault(env_, broken_, {FaultKind::kExpiredWatch}));
   const bool stale = Fire(FaultKind::kStaleReads, write, ordinal);
   if (!Fire(FaultKind::kCrash, write, ordinal) && !stale) return true;
   stale_ = stale;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "chaos/api/api_door.h"
+#include "chaos/api/client_fault.h"
 #include "chaos/hunt/operators/oracles/change_oracles.h"
 #include "chaos/hunt/operators/trials/api_faults.h"
 #include "chaos/hunt/operators/trials/mirror.h"
@@ -122,8 +123,8 @@ class FaultyApi {
   std::set<std::string> listed_;  // since then
   std::vector<runtime::Task> stale_watches_;
   std::optional<TimedApiFault> stale_fault_;  // it fires only if the operator accepts a cached list
-  uint64_t holding_ = 0;                      // a fault of `broken_`, or 0
-  uint64_t delaying_ = 0;                     // a fault of `broken_`, or 0
+  std::unique_ptr<TimedFault> holding_;
+  std::unique_ptr<TimedFault> delaying_;
   std::vector<TimedApiFault> fired_;
   std::set<std::string> used_;
   Counts denied_;
