@@ -54,14 +54,11 @@ Status CheckFaultTargets(const std::vector<FaultSpec>& faults, fixtures::Cluster
   return {};
 }
 
-// A fault that ends a process has had an effect, even if the process lost no data.
 api::Value EffectsOf(const RunResult& result, const std::vector<FaultSpec>& faults) {
   api::Value effects = api::Value::EmptyObject();
   for (const FaultSpec& fault : faults) {
     const auto found = result.faults.find(fault.name());
-    const Tally tally = found == result.faults.end() ? Tally() : found->second;
-    const bool ends = InfoOf(fault.kind, fixtures::Scope::kProcess).Has(fixtures::kEnds);
-    effects = effects.With(fault.name(), ends ? tally.begun : tally.bit);
+    effects = effects.With(fault.name(), found == result.faults.end() ? 0 : found->second.bit);
   }
   return effects;
 }

@@ -31,8 +31,6 @@ class Memory {
   Call Resolve(const Request& request) const;
   // Takes in what the server answered.
   void Learn(const Request& request, const api::Value& body);
-  // The revision that the last list was at: a cache that has reached it knows all that was written before.
-  const std::string& list_version() const { return list_version_; }
 
  private:
   struct Object {
