@@ -90,7 +90,7 @@
   breaks: waiting pods are placed by age alone
   by: [scheduling/queue/higher-priority-first]
   in: reference/scheduler/queue.cc
-  replace: -entry.pod->priority
+  replace: -int64_t{entry.pod->priority}
   with: '0'
 - name: scheduler-counts-no-nodes
   breaks: a reason that many nodes have is told of one

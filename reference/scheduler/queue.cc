@@ -5,7 +5,7 @@
 namespace kp::scheduler {
 
 Queue::Order Queue::OrderOf(const std::string& key, const Entry& entry) {
-  return {std::chrono::floor<std::chrono::seconds>(entry.due), -entry.pod->priority, entry.sequence, key};
+  return {std::chrono::floor<std::chrono::seconds>(entry.due), -int64_t{entry.pod->priority}, entry.sequence, key};
 }
 
 void Queue::Put(const std::string& key, Entry entry) {

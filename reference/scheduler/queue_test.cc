@@ -42,6 +42,13 @@ TEST(Queue, GivesTheMostImportantFirstThenTheOldest) {
   EXPECT_EQ(PopName(queue, kStart), "");
 }
 
+TEST(Queue, GivesTheLowestPossiblePriorityLast) {
+  Queue queue;
+  queue.Add(Pod("lowest", INT32_MIN), kStart);
+  queue.Add(Pod("next", INT32_MIN + 1), kStart);
+  EXPECT_EQ(PopName(queue, kStart), "next");
+}
+
 TEST(Queue, AnUnschedulablePodWaitsForAChange) {
   Queue queue;
   queue.AddUnschedulable(Pod("p"), {}, false, kStart);
