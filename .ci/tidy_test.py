@@ -165,8 +165,9 @@ class Wording(unittest.TestCase):
         root = pathlib.Path(wording_rule.__file__).resolve().parent.parent
         table = re.search(r"STORED_WORDS = (\{.*?\});", (root / "reports/page/common.js").read_text(), re.S)[1]
         for fact, phrases in json.loads(table).items():
-            directory = root / ("properties" if fact == "violation" else "chaos/experiments/runner")
-            code = "".join(file.read_text() for file in directory.rglob("*.cc") if not file.stem.endswith("_test"))
+            directories = ["properties"] if fact == "violation" else ["chaos/experiments/runner", "chaos/faults"]
+            code = "".join(file.read_text() for directory in directories for file in (root / directory).rglob("*.cc")
+                           if not file.stem.endswith("_test"))
             literals = "\n".join(re.findall(wording_rule.STRING, code))
             self.assertEqual([phrase for phrase in phrases if phrase not in literals], [], fact)
 

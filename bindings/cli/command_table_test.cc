@@ -99,7 +99,9 @@ TEST(CommandTable, HasExactlyTheCommandsOfTheProgram) {
 TEST(CommandTable, DocumentsEveryCommandButInternalOnes) {
   const std::vector<const CommandRow*> documented = DocumentedCommands();
   for (const CommandRow& command : CommandTable()) {
-    EXPECT_EQ(std::ranges::count(documented, &command), command.internal ? 0 : 1) << command.name;
+    const CommandRow* parent = FindCommand(command.name.substr(0, command.name.rfind(' ')));
+    const bool is_hidden = command.internal || (parent != nullptr && parent->internal);
+    EXPECT_EQ(std::ranges::count(documented, &command), is_hidden ? 0 : 1) << command.name;
     EXPECT_TRUE(command.internal || !command.examples.empty()) << command.name << " has no examples";
   }
 }

@@ -2,6 +2,7 @@
 first argument is the program."""
 import functools
 import json
+import os
 import re
 import subprocess
 import sys
@@ -45,7 +46,8 @@ class Bench(unittest.TestCase):
 
 class Benchmarks(unittest.TestCase):
     def names(self):
-        listed = subprocess.run([PROGRAM, "completion", "--", "tool", "bench", ""], capture_output=True, text=True,
+        tools = os.path.join(os.path.dirname(PROGRAM), "kubeproof-tools")
+        listed = subprocess.run([tools, "completion", "--", "tool", "bench", ""], capture_output=True, text=True,
                                 check=True)
         names = {line.split()[0] for line in listed.stdout.splitlines()}
         self.assertLess(LONG, names)
