@@ -14,8 +14,8 @@ const std::vector<std::string> kProcesses = {
     "apiserver-0", "controller-manager-0", "kubelet-node-1", "kubelet-node-2", "store-0", "store-1", "store-2"};
 
 const std::vector<Choice>& SimulatedChoices() {
-  static const std::vector<Choice> choices = ChoicesOf(*fixtures::SimCluster({.store_only = true}).faults());
-  return choices;
+  static const std::vector<Choice> kChoices = ChoicesOf(*fixtures::SimCluster({.store_only = true}).faults());
+  return kChoices;
 }
 
 std::vector<PlannedFault> Draw(uint64_t seed, int count) {

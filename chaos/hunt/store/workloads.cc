@@ -142,12 +142,12 @@ RoundEnd RunRequests(Session& session, Random random, Duration time) {
 }  // namespace
 
 const std::vector<Workload>& Workloads() {
-  static const std::vector<Workload> all = {
+  static const std::vector<Workload> kAll = {
       {"traffic", "writes, transactions, compactions and watches", 3, {"--snapshot-count=100"}, RunTraffic},
       {"leases", "leases that are renewed in time", 3, {}, RunLeases},
       {"requests", "any request that the API can express", 1, {}, RunRequests},
   };
-  return all;
+  return kAll;
 }
 
 }  // namespace kp::chaos

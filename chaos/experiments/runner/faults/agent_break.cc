@@ -88,9 +88,8 @@ class AgentBreak : public ActiveFault {
 
   FaultProgress Progress() const override {
     std::string problem = pods_.problem().empty() ? progress_.problem() : pods_.problem();
-    return {.problem = problem.empty() ? problem_ : std::move(problem),
-            .measured = progress_.measured(),
-            .victims = victims_.names};
+    return {
+        .problem = problem.empty() ? problem_ : problem, .measured = progress_.measured(), .victims = victims_.names};
   }
 
  private:
