@@ -23,7 +23,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "2bfc3abc9b7865153db6e7763137adc1fcb8d3af"
+CLEAN = "a1d781636ecff682e26ea3f2390616855c3e4467"
 CLANG_TIDY = "clang-tidy-22"
 
 
