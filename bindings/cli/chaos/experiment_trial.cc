@@ -1,11 +1,13 @@
 #include "bindings/cli/chaos/experiment_trial.h"
 
+#include <poll.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <array>
 #include <cstdio>
 #include <filesystem>
 
-#include "bindings/cli/chaos/held_input.h"
 #include "bindings/cli/invocation/component.h"
 #include "bindings/cli/invocation/conclusion.h"
 #include "bindings/cli/invocation/exit_code.h"
@@ -39,6 +41,12 @@ void Print(const reports::Step& step) {
 
 void PrintApiProxy(const std::string& kubeconfig) {
   std::printf("  to expose a program to the API faults, run it with KUBECONFIG=%s\n", kubeconfig.c_str());
+}
+
+// Also returns true at the end of the standard input.
+bool HasInput() {
+  pollfd input{STDIN_FILENO, POLLIN, 0};
+  return poll(&input, 1, 0) > 0;
 }
 
 chaos::EngineOptions EngineOptionsOf(const TrialOptions& options) {

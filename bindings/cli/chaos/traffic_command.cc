@@ -1,7 +1,6 @@
 // kubeproof chaos traffic: the process in a traffic pod.
 #include <cstdio>
 
-#include "bindings/cli/chaos/held_traffic.h"
 #include "bindings/cli/chaos/workload_commands.h"
 #include "bindings/cli/invocation/component.h"
 #include "bindings/cli/invocation/exit_code.h"
@@ -38,8 +37,6 @@ int SendTraffic(int argc, char** argv) {
   std::string path = "/";
   std::string timeout = "3s";
   std::string directory;
-  std::string experiment;
-  chaos::Ground ground;
   Flags parser;
   parser.Text("address", &settings.address);
   parser.Text("host", &settings.host);
@@ -47,11 +44,7 @@ int SendTraffic(int argc, char** argv) {
   parser.Integer("rate", &settings.rate);
   parser.DurationText("request-timeout", &timeout);
   parser.Text("copy-to", &directory);
-  parser.Text("hold", &experiment);
-  parser.Text("kubeconfig", &ground.kubeconfig);
-  parser.Text("context", &ground.context);
   if (Status parsed = parser.Parse(argc, argv); !parsed.ok()) return Complain("chaos", parsed.message(), kUsage);
-  if (!experiment.empty()) return HoldTraffic(experiment, ground);
   if (!directory.empty()) {
     const Status copied = chaos::CopyOwnBinary(directory);
     return copied.ok() ? kNothingToJudge : Complain("chaos", copied.message(), kEnvironment);

@@ -13,9 +13,9 @@ Result<std::unique_ptr<fixtures::ProcessCluster>> StartForked(fixtures::ProcessC
   options.prepare = [release = options.stock.any() ? kNewestRelease : options.release](const std::string& images) {
     std::function<bool()> await_images;
     if (!images.empty()) {
-      const auto end = fixtures::InBackgroundProcess([&] { return fixtures::AddBundledImages(images).ok() ? 0 : 1; });
-      await_images = [end] {
-        const fixtures::ProcessEnd ended = end();
+      const fixtures::BackgroundProcess child([&] { return fixtures::AddBundledImages(images).ok() ? 0 : 1; });
+      await_images = [child] {
+        const fixtures::ProcessEnd ended = child.Await();
         return ended.signal.empty() && ended.code == 0;
       };
     }

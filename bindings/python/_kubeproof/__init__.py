@@ -21,6 +21,7 @@ from .injections import Injection, Proxy, fault_rows, judge_fault
 from .installs import Gateway, helm_environment, kustomize_commands, objects_of
 from .program import find_program
 from .session import current
+from .user_cluster import pod_traffic, run_experiment
 
 __all__ = [
     "Awaited", "Cluster", "FaultInterval", "Faults", "History", "Kube", "Pending", "Store", "Stream", "Watch",
@@ -28,7 +29,7 @@ __all__ = [
     "workloads", "write_history", "write_run", "take_directory", "leave_directory",
     "Injection", "Proxy", "fault_rows", "judge_fault", "library_experiment",
     "validate_experiment", "decide", "write_results", "Gateway", "helm_environment", "kustomize_commands",
-    "objects_of", "parse_pod_patch", "patched_pod", "policy_in",
+    "objects_of", "parse_pod_patch", "patched_pod", "policy_in", "pod_traffic", "run_experiment",
 ]
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import threading
 from typing import Any, Callable, Optional
 
@@ -26,6 +27,11 @@ class Notifications:
             if self._reader is None:
                 self._reader = threading.Thread(target=self._read, name="kubeproof-notifications", daemon=True)
                 self._reader.start()
+
+    def close(self) -> None:
+        """Releases the pipe after the core has gone. A thread that has started does that by itself."""
+        if self._reader is None:
+            os.close(self._descriptor)
 
     def _read(self) -> None:
         with open(self._descriptor, "rb") as pipe:

@@ -12,11 +12,13 @@ import operator
 import os
 import threading
 from collections import deque
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any, Callable, Optional
 from weakref import WeakValueDictionary
 
 from .notifications import Notifications
-from .transports import Lost, open_transport
+from .transports import Lost, SocketTransport, open_transport
 
 # "default" is for integers of numpy and the like.
 _encode = json.JSONEncoder(allow_nan=False, default=operator.index, separators=(",", ":")).encode
@@ -45,9 +47,9 @@ class Function:
 class Session:
     """One core. It does one thing at a time, but the functions that it calls may make requests of their own."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, in_child_process: bool = False) -> None:
         reading, writing = os.pipe()
-        self.transport = open_transport(writing)
+        self.transport = SocketTransport(writing) if in_child_process else open_transport(writing)
         self.notifications = Notifications(reading)
         self.functions: WeakValueDictionary[int, Function] = WeakValueDictionary()
         self._numbers = itertools.count(1)
@@ -154,6 +156,18 @@ class Session:
         finally:
             self._lock.acquire()
             self._runs = runs
+
+
+@contextmanager
+def separate_session() -> Iterator[Session]:
+    """A session in a child process, for requests that block it for long. Its guards undo what it leaves behind."""
+    session = Session(in_child_process=True)
+    try:
+        yield session
+    finally:
+        atexit.unregister(session.close)
+        session.close()
+        session.notifications.close()
 
 
 class Current:

@@ -56,6 +56,7 @@ void AddFaults(Methods& methods);
 void AddInjections(Methods& methods);
 void AddProxies(Methods& methods);
 void AddExperiments(Methods& methods);
+void AddPodTraffic(Methods& methods);
 void AddHistories(Methods& methods);
 void AddClaims(Methods& methods);
 void AddReports(Methods& methods);

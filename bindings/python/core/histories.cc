@@ -1,6 +1,7 @@
 // Recorded histories and their checkers.
 #include "bindings/python/core/held_cluster.h"
 #include "bindings/python/core/history.h"
+#include "bindings/python/core/long_computation.h"
 #include "bindings/python/core/method.h"
 #include "bindings/python/core/python_model.h"
 #include "properties/checkers/linearizable.h"
@@ -52,8 +53,9 @@ api::Value Judge(const checkers::Checker& checker, const History& history) {
                    {"observed", verdict.observed}});
 }
 
-api::Value Check(Session&, const HeldHistory& history, const std::vector<std::string>& names) {
-  return Judge(*Must(names.size() == 1 ? checkers::FindChecker(names[0]) : checkers::FindCheckers(names)), *history);
+api::Value Check(Session& session, const HeldHistory& history, const std::vector<std::string>& names) {
+  const auto checker = Must(names.size() == 1 ? checkers::FindChecker(names[0]) : checkers::FindCheckers(names));
+  return ComputeBesideLoops(session, [&] { return Judge(*checker, *history); });
 }
 
 // `model` is a name, or [name, pure functions, by key, step, describe]; `steps` may be null.
@@ -71,7 +73,8 @@ api::Value CheckModel(Session& session, const HeldHistory& history, const api::V
                                            .by_key = model[2].AsBool(),
                                            .step = model[3].AsInt(),
                                            .describe = model[4].AsInt()});
-  return Judge(*checkers::Linearizable(kind, options), *history);
+  const auto judge = [&] { return Judge(*checkers::Linearizable(kind, options), *history); };
+  return model.is_string() ? ComputeBesideLoops(session, judge) : judge();  // a Python model runs the loops itself
 }
 
 template <typename Kind>

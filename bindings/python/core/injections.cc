@@ -101,7 +101,7 @@ class Injection : public Object {
   }
 
  private:
-  // Aborts the fault if the loop has not run for too long, as during a long check of a history. It is then no evidence.
+  // Aborts the fault if the loop has not run for too long, as in a paused process. It is then no evidence.
   void CheckAttendance() {
     if (!needs_renewals_ || !attended_ || held_->fault().stage() >= chaos::TimedFault::Stage::kEnding) return;
     const Time now = cluster_->cluster().env().Now();

@@ -73,6 +73,7 @@ Methods AllMethods(std::string_view version) {
   AddInjections(methods);
   AddProxies(methods);
   AddExperiments(methods);
+  AddPodTraffic(methods);
   AddHistories(methods);
   AddClaims(methods);
   AddReports(methods);

@@ -33,6 +33,8 @@ class Model : public linearizability::Model {
   State Initial() override { return 0; }
 
   void Step(State state, Action action, std::vector<State>& next) override {
+    // The loops also run during each call of Python, but the search may find all its steps in the cache for long.
+    if (++step_count_ % kStepsPerTurn == 0) session_.loops().TurnOthers(nullptr);
     const auto [found, fresh] = steps_.try_emplace({state, action}, kImpossible);
     if (fresh) found->second = Try(state, actions_[action]);
     if (found->second != kImpossible) next.push_back(found->second);
@@ -53,6 +55,7 @@ class Model : public linearizability::Model {
   };
   static constexpr State kImpossible = ~State{0};
   static constexpr size_t kBytesOfAStep = 48;  // in a map
+  static constexpr uint64_t kStepsPerTurn = 1 << 16;
 
   bool IsPure(const std::string& function) const { return std::ranges::count(model_.pure, function) > 0; }
 
@@ -76,6 +79,7 @@ class Model : public linearizability::Model {
   std::map<std::string, Action> by_text_;
   std::map<std::pair<State, Action>, State> steps_;
   size_t bytes_ = 0;  // of the states
+  uint64_t step_count_ = 0;
 };
 
 }  // namespace

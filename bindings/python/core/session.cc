@@ -26,6 +26,12 @@ api::Value OutcomeOf(const std::function<api::Value()>& work) {
   }
 }
 
+api::Value ValueOfOutcome(const api::Value& outcome) {
+  if (outcome[0].AsString() == "ok") return outcome[1];
+  const api::View<api::Value> items = outcome.items();
+  throw Failure{items[1].str(), std::vector<api::Value>(items.begin() + kHead, items.end())};
+}
+
 bool WriteJsonLine(int descriptor, const api::Value& message) {
   const std::string line = api::ToJson(message) + '\n';
   for (size_t sent = 0; sent < line.size();) {
@@ -60,10 +66,7 @@ api::Value Session::Handle(const api::Value& request, Caller& caller) {
   if (request[0].AsInt() == 0 && outcome[0].AsString() == "error") {
     // Whoever waits for what the request should have made gets the error.
     auto failed = std::make_shared<Pending>();
-    failed->Resolve([outcome]() -> api::Value {
-      const api::View<api::Value> items = outcome.items();
-      throw Failure{items[1].str(), std::vector<api::Value>(items.begin() + kHead, items.end())};
-    });
+    failed->Resolve([outcome] { return ValueOfOutcome(outcome); });
     Keep(request[kHead].AsInt(), std::move(failed));
   }
   return outcome;

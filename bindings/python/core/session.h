@@ -100,5 +100,7 @@ bool WriteJsonLine(int descriptor, const api::Value& message);
 
 // ["ok", what `work` returns], or the exception that it throws instead.
 api::Value OutcomeOf(const std::function<api::Value()>& work);
+// Returns the value of an outcome "ok", or throws the Failure of an outcome "error".
+api::Value ValueOfOutcome(const api::Value& outcome);
 
 }  // namespace kp::python

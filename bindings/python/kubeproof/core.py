@@ -263,9 +263,9 @@ class Core:
             tally.note(method.lower())
             self._report_fault(f"{method.lower()} {'/'.join(path.split('/')[-2:])}")
 
-    def _flags_of_commands(self) -> list[str]:
-        """Returns the flags that lead a `kubeproof chaos` command to this cluster."""
-        return [f"--kubeconfig={self.kubeconfig}", *([f"--context={self._context}"] if self._context else [])]
+    def _access_of_core(self) -> tuple[str, str]:
+        """Returns the kubeconfig and the context with which the core can connect to this cluster by itself."""
+        return str(self.kubeconfig), self._context
 
     def eventually(self, holds: Callable[[], T], *, within: float = 30, what: str = "") -> T:
         """Waits for a condition. `Waits` implements it, because a timeout's message describes the pods."""

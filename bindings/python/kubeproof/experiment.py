@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import copy
 import json
-import subprocess
-import tempfile
 import time
 from contextlib import ExitStack, closing
 from pathlib import Path
@@ -18,7 +16,6 @@ from .claim import Decision
 from .errors import Error, NoVerdict
 from .fault_fields import experiment_fields, experiment_source, fault_entry, traffic_entry
 from .finding import Finding, finding_of
-from .injection import chaos_command
 from .kube import Manifest, manifests
 from .pending import defer, withdraw
 from .program import ApiProxy
@@ -167,34 +164,34 @@ class Experiment:
         if not source["spec"].get("faults"):
             raise ValueError("the experiment has no faults")
         seed = cluster._seed if seed is None else seed
-        faults = cluster.faults
-        if isinstance(faults, RemoteFaults):
-            return ExperimentResult(_run_by_command(source, [f"--seed={seed}", *faults._flags()]))
-        faults._refuse_held_process_faults("an experiment")
         started = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-        needs_agents, api_clients = cluster._held.experiment_needs(source)
-        with faults._naming_backends(""), ExitStack() as stack:
-            kubeconfig = str(cluster._kubeconfig or "")
-            for_programs = kubeconfig
-            if source["spec"].get("programs") and kubeconfig:
-                for_programs = str(stack.enter_context(closing(ApiProxy(cluster, "programs"))).kubeconfig)
-            elif "load" not in source["spec"]:
-                for client in api_clients:
-                    faults._check_api_client(client)
-            if needs_agents:
-                faults._start_agents()
-            record = json.loads(cluster._held.play_experiment(source, seed, kubeconfig, for_programs))
-        return ExperimentResult({**record, "started": started, "tool": f"kubeproof {_kubeproof.version}, Python"})
+        if isinstance(cluster.faults, RemoteFaults):
+            results = _run_on_user_cluster(source, seed, cluster.faults)
+        else:
+            results = _run_on_held_cluster(source, seed, cluster)
+        tool = f"kubeproof {_kubeproof.version}, Python"
+        return ExperimentResult({**json.loads(results), "started": started, "tool": tool})
 
 
-def _run_by_command(source: dict[str, Any], flags: list[str]) -> dict[str, Any]:
-    with tempfile.TemporaryDirectory(prefix="kubeproof-") as scratch:
-        done = subprocess.run(chaos_command("run", source, scratch, flags), stdout=subprocess.PIPE,
-                              stderr=subprocess.STDOUT, text=True, check=False)
-        results = Path(scratch, "report", "results.json")
-        record: dict[str, Any] = json.loads(results.read_text(encoding="utf-8")) if results.exists() else {}
-    if not record.get("results"):  # the experiment could not start
-        raise Error(done.stdout.strip())
-    record["command"] = record["results"][0]["recipe"] = ""  # they name a file that no longer exists
-    record["findings"] = [{**each, "replay": ""} for each in record["findings"]]
-    return record
+def _run_on_user_cluster(source: dict[str, Any], seed: int, faults: RemoteFaults) -> str:
+    try:
+        return _kubeproof.run_experiment(source, seed, *faults._access())
+    except (Error, ValueError) as error:  # pytest would skip the test for an Unsupported
+        raise Error(str(error)) from None
+
+
+def _run_on_held_cluster(source: dict[str, Any], seed: int, cluster: Cluster) -> str:
+    faults = cluster.faults
+    faults._refuse_held_process_faults("an experiment")
+    needs_agents, api_clients = cluster._held.experiment_needs(source)
+    with faults._naming_backends(""), ExitStack() as stack:
+        kubeconfig = str(cluster._kubeconfig or "")
+        for_programs = kubeconfig
+        if source["spec"].get("programs") and kubeconfig:
+            for_programs = str(stack.enter_context(closing(ApiProxy(cluster, "programs"))).kubeconfig)
+        elif "load" not in source["spec"]:
+            for client in api_clients:
+                faults._check_api_client(client)
+        if needs_agents:
+            faults._start_agents()
+        return cluster._held.play_experiment(source, seed, kubeconfig, for_programs)

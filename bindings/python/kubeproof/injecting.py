@@ -29,5 +29,5 @@ class Injecting(Deploying):
     def _report_fault(self, words: str, had_effect: bool = True) -> None:
         self.faults._report(words, had_effect)
 
-    def _flags_of_commands(self) -> list[str]:
-        return self._faults._flags() if isinstance(self._faults, RemoteFaults) else super()._flags_of_commands()
+    def _access_of_core(self) -> tuple[str, str]:
+        return self._faults._access() if isinstance(self._faults, RemoteFaults) else super()._access_of_core()

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Sequence
-from pathlib import Path
+from collections.abc import Callable
 from typing import Any
 
 import _kubeproof
@@ -80,11 +78,3 @@ class CoreInjection(Injection):
             raise Error(f"{self.name} could not be undone")
         outcome: Outcome = ended.take()
         return outcome
-
-
-def chaos_command(verb: str, experiment: dict[str, Any], directory: str, flags: Sequence[str]) -> list[str]:
-    """Writes an experiment into a directory, and returns the `kubeproof chaos` command for it."""
-    path = Path(directory, "experiment.json")
-    path.write_text(json.dumps(experiment), encoding="utf-8")
-    reports = ["--allow-disruptive", f"--out={directory}/report"] if verb == "run" else []
-    return [_kubeproof.find_program(), "chaos", verb, str(path), *reports, *flags]

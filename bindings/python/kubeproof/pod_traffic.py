@@ -2,11 +2,7 @@
 
 from __future__ import annotations
 
-import json
-import subprocess
-import tempfile
 from contextlib import contextmanager
-from pathlib import Path
 from typing import Any, Iterator, Mapping, Optional
 
 import _kubeproof
@@ -99,29 +95,17 @@ class PodTraffic(TrafficResults):
 
 
 @contextmanager
-def hold_traffic(service: str, namespace: str, fields: Mapping[str, Any], flags: list[str]) -> Iterator[PodTraffic]:
-    """Runs `kubeproof chaos traffic --hold`, which removes the pod even if the test is killed."""
+def hold_traffic(service: str, namespace: str, fields: Mapping[str, Any],
+                 access: tuple[str, str]) -> Iterator[PodTraffic]:
+    """`access` is a kubeconfig and its context. The pod is removed even if the test is killed."""
     spec = {"namespace": namespace, "traffic": [traffic_entry("test", service, fields)],
-            # A file needs an objective, which --hold does not use.
+            # An experiment needs an objective, which is not used here.
             "steadyState": [{"name": "requests succeed", "traffic": "test", "successRate": "100%"}]}
     source = experiment_source("python-traffic", spec)
     _kubeproof.validate_experiment(source)
-    with tempfile.TemporaryDirectory(prefix="kubeproof-") as scratch:
-        path, errors = Path(scratch, "traffic.json"), Path(scratch, "errors")
-        path.write_text(json.dumps(source), encoding="utf-8")
-        command = [_kubeproof.find_program(), "chaos", "traffic", f"--hold={path}", *flags]
-        with errors.open("w") as log, subprocess.Popen(command, text=True, stdin=subprocess.PIPE,
-                                                       stdout=subprocess.PIPE, stderr=log) as runner:
-            started = runner.stdout.readline() if runner.stdout else ""
-            if started:
-                seen = PodTraffic(json.loads(started)["request"])
-                try:
-                    yield seen
-                finally:
-                    ended = runner.communicate("\n")[0]
-        if runner.returncode != 0:
-            raise Error(errors.read_text(encoding="utf-8").strip())
-    results = json.loads(ended)
+    with _kubeproof.pod_traffic(source, *access) as results:
+        seen = PodTraffic(results["request"])
+        yield seen
     if results["doubts"]:
         raise Error("the traffic is no evidence: " + "; ".join(results["doubts"]))
     seen._results = results["traffic"]

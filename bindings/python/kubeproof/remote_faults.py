@@ -23,9 +23,9 @@ class _JournaledInjection(CoreInjection):
     """
 
     def __init__(self, cluster: Core, experiment: dict[str, Any], described: dict[str, Any], seed: int, *,
-                 kubeconfig: Path, context: str, checked: bool):
+                 access: tuple[str, str], checked: bool):
         super().__init__(cluster, experiment, described, seed)
-        self._access, self._checked = (str(kubeconfig), context), checked
+        self._access, self._checked = access, checked
 
     def _create(self) -> _kubeproof.Injection:
         try:
@@ -82,14 +82,11 @@ class RemoteFaults(Faults):
         self._connected = kubeconfig.read_bytes()
         self._context = context
 
-    def _unchanged_kubeconfig(self) -> Path:
+    def _access(self) -> tuple[str, str]:
+        """Returns the kubeconfig and the context."""
         if self._kubeconfig.read_bytes() != self._connected:
             raise Error(f"{self._kubeconfig} has changed since connect(), and may now lead to another cluster")
-        return self._kubeconfig
-
-    def _flags(self) -> list[str]:
-        context = [f"--context={self._context}"] if self._context else []
-        return [f"--kubeconfig={self._unchanged_kubeconfig()}", *context]
+        return str(self._kubeconfig), self._context
 
     def _is_process(self, target: Any) -> bool:
         return False
@@ -111,4 +108,4 @@ class RemoteFaults(Faults):
         if described["of_api"]:
             return super()._injection(experiment, described, checked)
         return _JournaledInjection(self._cluster, experiment, described, self._random.getrandbits(63),
-                                   kubeconfig=self._unchanged_kubeconfig(), context=self._context, checked=checked)
+                                   access=self._access(), checked=checked)

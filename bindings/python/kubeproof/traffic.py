@@ -214,7 +214,7 @@ class Requests(Containers):
             own = image("kubeproof-traffic", files={"/usr/local/bin/kubeproof": Path(_kubeproof.find_program())})
             load_into_nodes(cluster.kubeconfig.parent, own, "")
             fields["image"] = own.name
-        return hold_traffic(service, namespace or cluster.namespace, fields, cluster._flags_of_commands())
+        return hold_traffic(service, namespace or cluster.namespace, fields, cluster._access_of_core())
 
     def _proxy_path(self, target: Target) -> str:
         owner = target.get(self)

@@ -80,6 +80,16 @@ def receive(connection, size):
         return stream.read(size)
 
 
+def test_traffic_from_a_pod_is_measured_and_can_be_stopped(shared, kv):
+    with shared.pod_traffic("service/kv:80", rate=20) as seen:
+        assert shared.list("configmaps", labels="chaos.kubeproof/journal")
+    assert seen.requests and not seen.failures, seen
+    stop = [_kubeproof.find_program(), "chaos", "stop", f"--kubeconfig={shared.kubeconfig}"]
+    with pytest.raises(kp.Error, match="was stopped by"), shared.pod_traffic("service/kv:80", rate=20):
+        subprocess.run(stop, check=True, timeout=120)
+    assert not shared.list("configmaps", labels="chaos.kubeproof/journal")
+
+
 def test_exec_returns_output_and_exit_code(shared, kv):
     assert kv.exec("/testpod", "env", "HOSTNAME").stdout.strip().endswith("kv-0")
     result = shared.exec(kv.pods[1], "/testpod", "log", "--lines=2", container="echo")

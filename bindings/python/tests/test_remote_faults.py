@@ -57,7 +57,21 @@ def test_chaos_stop_ends_a_fault_while_its_block_goes_on(remote):
     assert "not ended" not in chaos(remote, "history")
 
 
-def test_chaos_stop_ends_a_fault_while_another_cluster_runs(remote):
+def simulate_forever():
+    with kp.simulate(store_only=True) as other:
+        other.sleep(1e8)
+
+
+def check_forever():
+    """Every order of these operations has to be tried, because the last read is impossible."""
+    calls = [{"process": process, "f": "append", "value": f"{process},"} for process in range(30)]
+    events = [{**call, "type": kind} for kind in ("invoke", "ok") for call in calls]
+    events += [{"process": 0, "f": "get", "type": "invoke"}, {"process": 0, "f": "get", "type": "ok", "value": "x"}]
+    kp.check(events, kp.linearizable("kv", steps=10**15))
+
+
+@pytest.mark.parametrize("keep_busy", [simulate_forever, check_forever])
+def test_chaos_stop_ends_a_fault_while_the_core_is_busy(remote, keep_busy):
     class Woken(Exception):
         pass
 
@@ -72,11 +86,11 @@ def test_chaos_stop_ends_a_fault_while_another_cluster_runs(remote):
 
     previous = signal.signal(signal.SIGUSR1, wake)
     try:
-        with kp.simulate(store_only=True) as other, ThreadPoolExecutor() as pool:
+        with ThreadPoolExecutor() as pool:
             with pytest.raises(kp.NoEffect, match="it was stopped by"), remote.faults.inject("cordon"):
                 with pytest.raises(Woken):
                     stopping = pool.submit(stop)
-                    other.sleep(1e8)
+                    keep_busy()
                 assert "python-cordon has ended" in stopping.result()
     finally:
         signal.signal(signal.SIGUSR1, previous)
@@ -228,6 +242,14 @@ def test_an_experiment_works_through_the_runner(remote):
     experiment = kp.Experiment("stays-schedulable", settle=0).fault("cordon", "node/node-1", lasting=60)
     result = experiment.probe("node-1 takes pods", "node/node-1", expect="!has(self.spec.unschedulable)").run(remote)
     assert result.outcome == "fail" and "node-1 takes pods" in result.message and not is_cordoned(remote)
+
+
+def test_an_experiment_keeps_its_secret_out_of_the_result(remote):
+    secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db"}, "stringData": {"a": "hunter2-hunter2"}}
+    experiment = kp.Experiment("leaks", objects=[secret], settle=0, recover_within=1).fault("cordon", "node/node-1")
+    result = experiment.probe("prints it", command=["sh", "-c", "echo hunter2-hunter2; false"]).run(remote)
+    assert result.outcome == "inconclusive" and "REDACTED" in json.dumps(result._record)
+    assert "hunter2" not in json.dumps(result._record)
 
 
 def test_no_node_may_pull_the_test_image(remote):

@@ -20,15 +20,6 @@ using interop::GivenTargets;
 
 namespace {
 
-// The settings of the experiment's own objects stay readable, because they are mostly names that findings mention.
-void HideSecretsOf(std::string_view text) {
-  const auto documents = api::ParseYamlDocuments(text);
-  for (const api::Value& document : documents.ok() ? *documents : std::vector<api::Value>()) {
-    fixtures::HideSecretsIn(document);
-    fixtures::HideSettingsIn(document["spec"].is_object() ? document["spec"].Without("objects") : api::Value());
-  }
-}
-
 Result<ExperimentFile> ParseExperimentFile(std::string_view text, const GivenTargets& given) {
   const auto translation = interop::Translate(text, given);
   if (!translation.ok()) return translation.status();
@@ -48,6 +39,12 @@ Result<ExperimentFile> ParseExperimentFile(std::string_view text, const GivenTar
 
 }  // namespace
 
+// The settings of the experiment's own objects stay readable, because they are mostly names that findings mention.
+void HideSecretsOfExperiment(const api::Value& document) {
+  fixtures::HideSecretsIn(document);
+  fixtures::HideSettingsIn(document["spec"].is_object() ? document["spec"].Without("objects") : api::Value());
+}
+
 Result<ExperimentFile> ReadExperimentFile(const std::string& name, const GivenTargets& given) {
   std::error_code error;
   if (!std::filesystem::exists(name, error) || std::filesystem::is_directory(name, error)) {
@@ -61,7 +58,8 @@ Result<ExperimentFile> ReadExperimentFile(const std::string& name, const GivenTa
   }
   const Result<std::string> text = fixtures::ReadText(name);
   if (!text.ok()) return text.status();
-  HideSecretsOf(*text);
+  if (const auto documents = api::ParseYamlDocuments(*text); documents.ok())
+    std::ranges::for_each(*documents, HideSecretsOfExperiment);
   Result<ExperimentFile> file = ParseExperimentFile(*text, given);
   if (!file.ok()) return Status(file.status().code(), name + ": " + file.status().message());
   return file;

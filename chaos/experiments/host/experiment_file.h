@@ -16,6 +16,9 @@ struct ExperimentFile {
   std::optional<interop::Translation> translation;
 };
 
+// Keeps the credentials of this experiment out of all later reports. The readers below call it.
+void HideSecretsOfExperiment(const api::Value& document);
+
 // A file, or the name of one in the library. The error says what is wrong, and where.
 Result<ExperimentFile> ReadExperimentFile(const std::string& name, const interop::GivenTargets& given = {});
 // The same for one that must have faults.

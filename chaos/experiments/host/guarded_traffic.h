@@ -28,6 +28,8 @@ class GuardedTraffic {
   Status Launch(const std::string& name, const ReadVariable& variable);
   // The error says what is left.
   Status Remove();
+  // Lets the guard remove the pod, in place of Remove. Unlike that, it can be called from the event loop.
+  void RemoveInBackground() { guard_.UndoNow(); }
 
   TrafficPod& pod() { return pod_; }
   const std::string& id() const { return id_; }
@@ -41,7 +43,7 @@ class GuardedTraffic {
   fixtures::Cluster& cluster_;
   const std::vector<std::string> avoided_nodes_;
   const std::string id_;
-  const UndoGuard guard_;
+  UndoGuard guard_;
   std::optional<OpenRun> journal_;
   std::string stopped_by_;
   TrafficPod pod_;
