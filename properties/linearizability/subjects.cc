@@ -131,7 +131,8 @@ std::unique_ptr<Subject> List(const SubjectOptions& options) {
       },
       [values](const Operation& operation, Random& random) {
         if (operation.function != "read" || operation.output.size() == 0) return operation.output;
-        return operation.output.WithItem(random.Below(operation.output.size()), values->Any(random));
+        const size_t index = random.Below(operation.output.size());
+        return operation.output.WithItem(index, values->Any(random));
       });
 }
 

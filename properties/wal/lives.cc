@@ -172,7 +172,8 @@ class Life {
     const std::string path = std::string(kDirectory) + "/" + (*names)[random_.Below(names->size())];
     const auto bytes = disk.ReadAll(path);
     if (!bytes.ok() || bytes->empty()) return;
-    damaged_ = world_.disk(kProcess).FlipBit(path, random_.Below(bytes->size()), static_cast<int>(random_.Below(8)));
+    const uint64_t offset = random_.Below(bytes->size());
+    damaged_ = world_.disk(kProcess).FlipBit(path, offset, static_cast<int>(random_.Below(8)));
   }
 
   // Goes on from what was read, after judging it.
