@@ -1,6 +1,7 @@
 """Faults on a cluster that is known only by its kubeconfig."""
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -63,11 +64,11 @@ def simulate_forever():
 
 
 def check_forever():
-    """Every order of these operations has to be tried, because the last read is impossible."""
-    calls = [{"process": process, "f": "append", "value": f"{process},"} for process in range(30)]
-    events = [{**call, "type": kind} for kind in ("invoke", "ok") for call in calls]
-    events += [{"process": 0, "f": "get", "type": "invoke"}, {"process": 0, "f": "get", "type": "ok", "value": "x"}]
-    kp.check(events, kp.linearizable("kv", steps=10**15))
+    """The search tries every subset of the additions, because none has an odd sum."""
+    additions = [{"process": process, "f": "add", "value": 2 << process} for process in range(40)]
+    read = [{"process": 40, "f": "read", "type": "invoke"}, {"process": 40, "f": "read", "type": "ok", "value": 12345}]
+    calls, returns = ([{**each, "type": kind} for each in additions] for kind in ("invoke", "ok"))
+    kp.check(calls + read + returns, kp.linearizable("counter", steps=10**15))
 
 
 @pytest.mark.parametrize("keep_busy", [simulate_forever, check_forever])
@@ -244,11 +245,13 @@ def test_an_experiment_works_through_the_runner(remote):
     assert result.outcome == "fail" and "node-1 takes pods" in result.message and not is_cordoned(remote)
 
 
+@pytest.mark.skipif(not shutil.which("kubectl"), reason="not run: kubectl is not installed")
 def test_an_experiment_keeps_its_secret_out_of_the_result(remote):
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db"}, "stringData": {"a": "hunter2-hunter2"}}
-    experiment = kp.Experiment("leaks", objects=[secret], settle=0, recover_within=1).fault("cordon", "node/node-1")
-    result = experiment.probe("prints it", command=["sh", "-c", "echo hunter2-hunter2; false"]).run(remote)
-    assert result.outcome == "inconclusive" and "REDACTED" in json.dumps(result._record)
+    experiment = kp.Experiment("leaks", objects=[secret], settle=0).fault("cordon", "node/node-1", lasting=60)
+    check = "echo hunter2-hunter2; ! kubectl get node node-1 | grep SchedulingDisabled"
+    result = experiment.probe("prints it", command=["sh", "-c", check]).run(remote)
+    assert result.outcome == "fail" and "REDACTED" in json.dumps(result._record)
     assert "hunter2" not in json.dumps(result._record)
 
 
