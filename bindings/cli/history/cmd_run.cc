@@ -6,6 +6,7 @@
 #include "bindings/cli/invocation/exit_code.h"
 #include "fixtures/host/files/whole_file.h"
 #include "reference/base/mutant.h"
+#include "reference/base/strings.h"
 #include "reports/replay_command.h"
 
 namespace kp::cli {
@@ -51,6 +52,12 @@ int RecordRun(const RunFlags& flags) {
 }
 
 int ShowRun(const chaos::HistoryOptions& options) {
+  for (const chaos::FaultSpec& fault : options.run.faults) {
+    const chaos::FaultInfo& info = InfoOf(fault.kind, chaos::Scope::kProcess);
+    if (options.backend != "remote" && (options.is_simulated() ? info.sim : info.local).how.empty())
+      return Complain(kRecord, "fault " + Quote(fault.name()) + " does not work with --backend " + options.backend,
+                      kUsage);
+  }
   const std::string listed = options.faults_text.empty() ? "none" : options.faults_text;
   const std::string faults = options.faults == chaos::HistoryOptions::Faults::kListed ? listed : "drawn from the seed";
   return PrintDryRun("record and check the workload " + options.run.workload.name + " for " + options.duration_text,

@@ -29,6 +29,13 @@ class Run(unittest.TestCase):
     def last_line(self, code, *arguments):
         return verdict_of(self.kubeproof(code, *arguments).stdout)
 
+    def test_a_dry_run_refuses_a_fault_that_its_backend_lacks(self):
+        for fault, able, unable in ("lying-sync", "sim", "process"), ("duplicate", "process", "sim"):
+            command = ["history", "record", f"--nemesis={fault}", "--dry-run"]
+            self.kubeproof(0, *command, f"--backend={able}")
+            self.assertIn(f"does not work with --backend {unable}",
+                          self.kubeproof(2, *command, f"--backend={unable}").stderr)
+
     def read(self, name):
         return json.loads((self.directory / name).read_text(encoding="utf-8"))
 

@@ -46,8 +46,8 @@ api::Value ResultsOf(const chaos::Experiment& experiment, const chaos::EngineOpt
 }
 
 // Runs it on a simulated or local cluster. The kubeconfigs are for the commands of probes, and for programs.
-api::Value PlayExperiment(Session& session, const HeldCluster& held, const api::Value& source, uint64_t seed,
-                          const std::string& kubeconfig, const std::string& program_kubeconfig) {
+api::Value RunOnHeldCluster(Session& session, const HeldCluster& held, const api::Value& source, uint64_t seed,
+                            const std::string& kubeconfig, const std::string& program_kubeconfig) {
   const auto stopped = [&] {
     TurnRealClusters(session, *held);
     return std::string(session.IsStopped() ? "by Ctrl-C" : "");
@@ -76,7 +76,7 @@ void AddExperiments(Methods& methods) {
   methods["library_experiment"] = MethodOf(LibraryExperiment);
   methods["validate_experiment"] = MethodOf(ValidateExperiment);
   methods["cluster.experiment_needs"] = MethodOf(ExperimentNeeds);
-  methods["cluster.play_experiment"] = MethodOf(PlayExperiment);
+  methods["cluster.play_experiment"] = MethodOf(RunOnHeldCluster);
   methods["run_experiment"] = MethodOf(RunOnUserCluster);
 }
 

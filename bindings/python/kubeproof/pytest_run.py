@@ -31,7 +31,8 @@ def pytest_runtest_call(item: pytest.Item) -> Generator[None, Any, Any]:
         scope.discard()
         raise
 
-    # 3. End the faults. The core judges each one, and one that is no evidence is an error.
+    # 3. End the faults that are still held; `Injector._stop` has already ended those of `with` blocks. The core judges
+    #    each fault, and one that is no evidence is an error.
     errors = scope.run_checks_of(Injection)
 
     # 4. Judge the rest of the evidence. A failure counts more than a missing verdict.

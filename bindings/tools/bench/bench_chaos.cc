@@ -45,7 +45,7 @@ Result<double> SeedsASecond(const chaos::Experiment& experiment, uint64_t first,
   const double start = CpuSecondsWithChildren();
   const chaos::Ground ground;
   const auto work = [&](uint64_t seed, chaos::GroundCluster& made) {
-    const chaos::ExperimentResult result = chaos::RunExperiment(experiment, *made.cluster, {.seed = seed});
+    const chaos::ExperimentResult result = chaos::PlayExperiment(experiment, *made.cluster, {.seed = seed});
     return result.outcome == reports::Outcome::kFail ? "seed " + std::to_string(seed) + " failed: " + result.message
                                                      : "done";
   };

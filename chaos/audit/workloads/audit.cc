@@ -291,7 +291,7 @@ class Auditor {
     options.run_id = id;
     options.on_step = [this](const reports::Step& step) { Say(step.text); };
     options.is_judged_later = true;
-    ExperimentResult run = RunExperiment(experiment, cluster_, options);
+    ExperimentResult run = PlayExperiment(experiment, cluster_, options);
     if (!run.left_behind.empty()) callbacks_.on_warning("left behind: " + run.left_behind);
     return run;
   }

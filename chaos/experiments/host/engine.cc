@@ -247,7 +247,7 @@ class Engine {
     if (!made.ok()) return false;
     const ExperimentOptions run{
         .seed = seed, .api = made->api.get(), .stopped = options_.run.stopped, .excuse = options_.run.excuse};
-    return RunExperiment(fewer, *made->cluster, run).outcome == reports::Outcome::kFail;
+    return PlayExperiment(fewer, *made->cluster, run).outcome == reports::Outcome::kFail;
   }
 
   const Experiment& experiment_;
@@ -273,7 +273,7 @@ Result<EngineResult> RunExperiment(const Experiment& experiment, const EngineOpt
     if (run.keep_journal) guard.emplace(options.ground, run.run_id, run.journal_namespace);
 
     // This sets up, waits for the steady state, injects the faults, waits for the recovery, judges, and cleans up.
-    const ExperimentResult result = RunExperiment(experiment, cluster, run);
+    const ExperimentResult result = PlayExperiment(experiment, cluster, run);
     return engine.Record(seed, result, &cluster);
   };
 

@@ -57,7 +57,7 @@ class EvidenceTest : public ::testing::Test {
   }
   Outcome Play(const std::string& probe, const std::string& faults, const std::string& more = "") {
     start_ = cluster_.env().Now();
-    result_ = RunExperiment(Parse(probe, faults, more), cluster_, {});
+    result_ = PlayExperiment(Parse(probe, faults, more), cluster_, {});
     said_ = result_.message;
     for (const reports::Step& step : result_.steps) said_ += "\n" + step.text;
     return result_.outcome;
@@ -112,7 +112,7 @@ TEST_F(EvidenceTest, AChangeEndsEarlyWithItsObject) {
 }
 
 TEST_F(EvidenceTest, FaultsThatWereNeverHeldShowNothing) {
-  const auto result = RunExperiment(Parse(available_, harmless_), cluster_, {.is_released = [] { return true; }});
+  const auto result = PlayExperiment(Parse(available_, harmless_), cluster_, {.is_released = [] { return true; }});
   EXPECT_EQ(result.message, "the input ended before all faults had begun");
 }
 

@@ -509,8 +509,8 @@ class Runner {
 
 }  // namespace
 
-ExperimentResult RunExperiment(const Experiment& experiment, fixtures::Cluster& cluster,
-                               const ExperimentOptions& options) {
+ExperimentResult PlayExperiment(const Experiment& experiment, fixtures::Cluster& cluster,
+                                const ExperimentOptions& options) {
   return Runner(experiment, cluster, options).Play();
 }
 

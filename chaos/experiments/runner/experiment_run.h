@@ -62,8 +62,8 @@ struct ExperimentResult {
 // Whether the cluster can do all of it: kUnimplemented says what it cannot. Nothing is changed.
 Status CheckExperiment(const Experiment& experiment, fixtures::Cluster& cluster);
 
-// It has been checked.
-ExperimentResult RunExperiment(const Experiment& experiment, fixtures::Cluster& cluster,
-                               const ExperimentOptions& options);
+// Runs one seed on this cluster. The experiment must have passed CheckExperiment.
+ExperimentResult PlayExperiment(const Experiment& experiment, fixtures::Cluster& cluster,
+                                const ExperimentOptions& options);
 
 }  // namespace kp::chaos

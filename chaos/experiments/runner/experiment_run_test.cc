@@ -57,7 +57,7 @@ ExperimentResult RunText(const std::string& rest, uint64_t seed = 1, const std::
   const auto excuse = [&](reports::Finding& finding) {
     finding.accepted = !accepted.empty() && finding.object == accepted ? "known" : "";
   };
-  return RunExperiment(*experiment, cluster, {.seed = seed, .api = api.get(), .excuse = excuse});
+  return PlayExperiment(*experiment, cluster, {.seed = seed, .api = api.get(), .excuse = excuse});
 }
 
 std::string TextOf(const ExperimentResult& result) {
@@ -218,7 +218,7 @@ TEST(ExperimentRun, CanBeStoppedBeforeItBegins) {
   const auto experiment = Experiment::Parse(std::string(kHead) + std::string(kTwoPods) + "  faults: [{fault: kill}]\n");
   fixtures::SimCluster cluster({.seed = 1, .members = 1, .nodes = 1});
   ASSERT_TRUE(cluster.AwaitReady());
-  const ExperimentResult result = RunExperiment(*experiment, cluster, {.stopped = [] { return "by jane"; }});
+  const ExperimentResult result = PlayExperiment(*experiment, cluster, {.stopped = [] { return "by jane"; }});
   EXPECT_EQ(result.outcome, Outcome::kInconclusive);
   EXPECT_EQ(result.message, "stopped by jane");
 }

@@ -111,7 +111,7 @@ TEST_F(FieldCheckTest, KnowsCustomKindsFromTheExperimentAndFromTheServer) {
   ASSERT_TRUE(
       applier.Apply(*api::ParseYaml("{apiVersion: example.com/v1, kind: Widget, metadata: {name: a}, status: {}}"))
           .ok());
-  const ExperimentResult result = RunExperiment(Parse(kWidgetProbe, typo), cluster_, {});
+  const ExperimentResult result = PlayExperiment(Parse(kWidgetProbe, typo), cluster_, {});
   EXPECT_EQ(result.outcome, reports::Outcome::kInconclusive);
   EXPECT_THAT(result.message, HasSubstr(R"(did you mean "errors"?)"));
   EXPECT_THAT(Errors(Parse(kWidgetProbe, typo)), HasSubstr(R"(did you mean "errors"?)"));
@@ -120,7 +120,7 @@ TEST_F(FieldCheckTest, KnowsCustomKindsFromTheExperimentAndFromTheServer) {
 
 TEST_F(FieldCheckTest, ChecksTheObjectThatAPathReturns) {
   const auto run = [&](const std::string& expect) {
-    return RunExperiment(Parse("path: /api/v1/namespaces/default", expect), cluster_, {});
+    return PlayExperiment(Parse("path: /api/v1/namespaces/default", expect), cluster_, {});
   };
   EXPECT_THAT(run("!has(self.metadata.deletionTimestmap)").message, HasSubstr("did you mean"));
   EXPECT_EQ(run("!has(self.metadata.deletionTimestamp)").outcome, reports::Outcome::kPass);
