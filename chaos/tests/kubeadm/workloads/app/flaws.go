@@ -21,6 +21,8 @@ func flawedCall(target, flaw string) call {
 		return func(ctx context.Context) error {
 			err := sound(ctx)
 			if errors.Is(err, syscall.ECONNREFUSED) {
+				// Requests wait meanwhile, so that every client loses some. A restart alone takes only a second.
+				time.Sleep(4 * time.Second)
 				log.Fatalf("lost the dependency: %v", err)
 			}
 			return err
