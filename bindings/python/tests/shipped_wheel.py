@@ -1,13 +1,14 @@
 #!/usr/bin/env -S sh -c 'exec "${0%/*}/../../../.ci/python" "$0" "$@"'
-"""Runs the package's tests with the wheel of a release, in a virtual environment: wheel_test.py PROGRAM
+"""Runs the package's tests with the wheel of a release, in a virtual environment: shipped_wheel.py PROGRAM
 
-Each file of tests is a case. The environment takes pytest and the other modules from the system.
+Each file of tests is a case. The environment takes pytest and the other modules from the Python that runs this script.
 """
 
 import functools
 import os
 import subprocess
 import sys
+import sysconfig
 import tempfile
 from pathlib import Path
 
@@ -22,6 +23,9 @@ def install(program: str, directory: Path) -> None:
     wheel = subprocess.check_output([program, "python", "-m", "kubeproof.wheel", directory, program], text=True).strip()
     assert "manylinux" in wheel, f"{wheel} is not the wheel of a release"
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", "--system-site-packages", directory], check=True)
+    # This Python is usually in a virtual environment itself, whose packages the new one does not inherit.
+    packages = Path(sysconfig.get_path("purelib", "venv", {"base": str(directory)}))
+    (packages / "outer.pth").write_text(sysconfig.get_path("purelib") + "\n", encoding="utf-8")
     python = directory / "bin/python"
     subprocess.run([python, "-m", "pip", "install", "--quiet", "--no-index", wheel], env=ENVIRONMENT, check=True)
     script = "import _kubeproof; print(_kubeproof.__file__, _kubeproof.find_program())"
