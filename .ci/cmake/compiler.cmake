@@ -55,8 +55,11 @@ else()
                       -Wno-maybe-uninitialized -Wno-free-nonheap-object -Wno-dangling-pointer)
   add_compile_options(-Wno-dangling-reference)  # it suspects every reference that a temporary view of an object returns
   add_compile_options(--param=ggc-min-expand=200 --param=ggc-min-heapsize=500000)  # collects garbage less often
+  # These are as with -O2, so that all speeds accept one precompiled header.
   if(KP_X86_64)
-    add_compile_options(-munroll-only-small-loops -mvzeroupper)  # as with -O2, so all speeds accept one precompiled header
+    add_compile_options(-munroll-only-small-loops -mvzeroupper)
+  elseif(CMAKE_SYSTEM_PROCESSOR STREQUAL aarch64)
+    add_compile_options(-mearly-ra=all)
   endif()
   if(KP_SPEEDS)
     # These passes take a quarter of the time of -O2, and do next to nothing for code that consists of small functions.

@@ -328,7 +328,8 @@ TEST_F(PullTest, TriesAllThatAnIndexHasForThisMachine) {
   documents_["/v2/web/blobs/" + DigestOf(other)] = other;
   const Value foreign = put(api::ToJson(Obj({{"config", Obj({{"digest", DigestOf(other)}, {"size", other.size()}})}})));
   const Value nothing = put(R"({"manifests": [{"platform": {"os": "windows"}}]})");
-  const Value ours = Obj({{"digest", DigestOf(manifest_)}, {"platform", Obj({{"architecture", "386"}})}});
+  const char* compatible = kArchitecture == std::string_view("amd64") ? "386" : "arm";
+  const Value ours = Obj({{"digest", DigestOf(manifest_)}, {"platform", Obj({{"architecture", compatible}})}});
   documents_["/v2/web/manifests/latest"] = api::ToJson(Obj({{"manifests", Arr({ours, nothing, foreign})}}));
   EXPECT_EQ(Pull().status(), Status::Ok());
   EXPECT_THAT(*ReadFile(folder_ / "index.json"), HasSubstr(DigestOf(manifest_)));

@@ -75,7 +75,7 @@ Status MountGroups(const std::string& root, GroupAccess access) {
   const std::string place = root + std::string(kPlace);
   // The root of a user namespace has no groups to show, nor does a kernel without them.
   if (InUserNamespace() || ::access(place.c_str(), F_OK) != 0) return Status::Ok();
-  const unsigned long flags = kHarmless | (access == GroupAccess::kReadOnly ? MS_RDONLY : 0);
+  const unsigned long flags = kHarmless | (access == GroupAccess::kReadOnly ? uint64_t{MS_RDONLY} : 0);
   if (!HasUnifiedGroups()) return MountHierarchies(place, flags);
   return Mount("cgroup", place, "cgroup2", flags, nullptr);
 }

@@ -95,7 +95,7 @@ Status MountLayers(const ContainerSpec& container, const std::string& folder) {
   }
   // No device that is made in the image's tree works, unless the container may use all.
   const std::string root = folder + "/root";
-  const Status mounted = Mount("overlay", root, "overlay", container.privileged ? 0 : MS_NODEV, data.c_str());
+  const Status mounted = Mount("overlay", root, "overlay", container.privileged ? 0 : uint64_t{MS_NODEV}, data.c_str());
   return mounted.ok() ? ShapeFolders(highest_first, root) : mounted;
 }
 

@@ -57,7 +57,7 @@ Status MountVolume(int root, const MountSpec& spec) {
   // What is there now, not what lies below it.
   const Fd mounted = OpenInRoot(root, spec.target, O_PATH);
   const std::string same = "/proc/self/fd/" + std::to_string(mounted.get());
-  const unsigned long limits = LimitsOf(same) | (spec.no_programs ? MS_NOEXEC : 0);
+  const unsigned long limits = LimitsOf(same) | (spec.no_programs ? uint64_t{MS_NOEXEC} : 0);
   if (mount(nullptr, same.c_str(), nullptr, MS_REMOUNT | MS_BIND | MS_RDONLY | limits, nullptr) != 0)
     return SystemError("make " + spec.target + " read-only");
   if (spec.recursive_read_only && MakeTreeReadOnly(mounted.get()) != 0)
@@ -77,7 +77,7 @@ Status MountKernel(const std::string& root, const ContainerSpec& container) {
   for (const char* folder : {"/proc", "/sys", "/dev"}) {
     if (mkdir((root + folder).c_str(), 0755) != 0 && errno != EEXIST) return SystemError("make " + root + folder);
   }
-  const unsigned long sys = kHarmless | (container.privileged ? 0 : MS_RDONLY);
+  const unsigned long sys = kHarmless | (container.privileged ? 0 : uint64_t{MS_RDONLY});
   Status status = Mount("proc", root + "/proc", "proc", kHarmless, nullptr);
   if (status.ok()) status = Mount("sysfs", root + "/sys", "sysfs", sys, nullptr);
   if (status.ok()) status = MountGroups(root, container.privileged ? GroupAccess::kWritable : GroupAccess::kReadOnly);
