@@ -44,8 +44,9 @@ std::string AfterLostAnswer(const ApiStatus& error) {
 }
 
 template <typename Result>
-void NoteWrite(std::string_view method, const std::string& target, const Value& object, const Result& result) {
-  Footprint* footprint = Footprint::Current();
+void NoteWrite(const Context& t, std::string_view method, const std::string& target, const Value& object,
+               const Result& result) {
+  Footprint* footprint = t.settings().footprint;
   if (footprint != nullptr && (result.ok() || !IsVerdict(result.error()))) footprint->Wrote(method, target, object);
 }
 
@@ -94,7 +95,7 @@ const TestSettings& RunningTestSettings() {
 
 const std::string& Context::ns() {
   if (!ns_.empty()) return ns_;
-  if (Footprint::Current() != nullptr && root_ == this) ns_ = Footprint::Current()->TakeSpare();
+  if (settings_->footprint != nullptr && root_ == this) ns_ = settings_->footprint->TakeSpare();
   if (!ns_.empty()) {
     made_.push_back({client::kNamespaces, "", ns_, ""});
     return ns_;
@@ -190,7 +191,7 @@ Context::ApiResult Context::DeleteAt(const ObjectRef& ref, const client::DeleteO
     ++calls;
     client().Delete(ref, options, std::move(done));
   });
-  NoteWrite("DELETE", client::PathOf(ref), {}, result);
+  NoteWrite(*this, "DELETE", client::PathOf(ref), {}, result);
   Record(DeletionOf(ref, options), result);
   // An earlier try of ours may have been carried out without an answer.
   if (!result.ok() && result.error().code() == 404 && calls > 1) return Value::EmptyObject();
@@ -216,7 +217,7 @@ Context::ApiResult Context::CreateAt(const ObjectRef& ref, const Value& object, 
     const std::string refusal = result.ok() ? "" : result.error().message();
     creations_.push_back({ref.resource, body, result.ok() ? *result : Value(), refusal, options.dry_run});
   }
-  if (!options.dry_run) NoteWrite("POST", client::PathOf(ref), object, calls > 1 ? ApiResult(object) : result);
+  if (!options.dry_run) NoteWrite(*this, "POST", client::PathOf(ref), object, calls > 1 ? ApiResult(object) : result);
   if (!result.ok() && calls > 1 && result.error().code() == 409) {
     // Ours, if it carries our token: an earlier try was carried out and its answer lost.
     ApiResult there = GetAt({ref.resource, ref.ns, name, ""});
@@ -254,7 +255,7 @@ Context::ApiResult Context::UpdateAt(const ObjectRef& ref, const Value& object, 
     ++calls;
     client().Update(ref, body, options, std::move(done));
   });
-  if (!options.dry_run) NoteWrite("PUT", client::PathOf(ref), object, result);
+  if (!options.dry_run) NoteWrite(*this, "PUT", client::PathOf(ref), object, result);
   Record(WriteOf("PUT", ref, own, options), result);
   if (result.ok() || calls < 2) return result;
   if (gate_ && result.error().code() == 404) Inconclusive(AfterLostAnswer(result.error()));
@@ -279,7 +280,7 @@ Context::ApiResult Context::PatchAt(const ObjectRef& ref, client::PatchType type
     ++calls;
     client().Patch(ref, type, body, options, std::move(done));
   });
-  if (!options.dry_run) NoteWrite("PATCH", client::PathOf(ref), patch, result);
+  if (!options.dry_run) NoteWrite(*this, "PATCH", client::PathOf(ref), patch, result);
   Record(PatchOf(ref, type, body, options), result);
   if (result.ok() || calls < 2) return result;
   if (gate_ && result.error().code() == 404) Inconclusive(AfterLostAnswer(result.error()));
@@ -301,9 +302,9 @@ api::ApiResult<transport::HttpResponse> Context::Raw(const std::string& method, 
   using Answer = api::ApiResult<transport::HttpResponse>;
   const bool changes = method != "GET" && method != "POST" && target.find("dryRun=All") == std::string::npos;
   if (changes) CheckOwn(target);
-  if (Footprint::Current() != nullptr && method != "GET" && target.find("dryRun=All") == std::string::npos) {
+  if (settings_->footprint != nullptr && method != "GET" && target.find("dryRun=All") == std::string::npos) {
     const Result<Value> object = api::ParseJson(body);
-    Footprint::Current()->Wrote(method, target, object.ok() ? *object : Value());
+    settings_->footprint->Wrote(method, target, object.ok() ? *object : Value());
   }
   const std::string sent = Pods() != nullptr ? Pods()->RawBody(method, target, body) : body;
   Time deadline = cluster_.env().Now() + kCallBudget;
@@ -422,7 +423,7 @@ void Context::Sleep(Duration time) {
 void Context::CleanUp() {
   chores_.clear();
   identity_client_.reset();
-  Footprint* footprint = root_ == this ? Footprint::Current() : nullptr;
+  Footprint* footprint = root_ == this ? settings_->footprint : nullptr;
   if (footprint != nullptr && HasNamespace() && footprint->Recycle(cluster_, ns_)) {
     std::erase_if(made_,
                   [this](const ObjectRef& ref) { return ref.resource == client::kNamespaces && ref.name == ns_; });

@@ -11,6 +11,8 @@
 
 namespace kp::conformance {
 
+class Footprint;
+
 // The changes that pods need in order to pass the policies of a user's cluster.
 struct PodRules {
   bool enabled = false;   // otherwise pods stay as tests write them, and namespaces are privileged
@@ -20,6 +22,7 @@ struct PodRules {
   Sidecars sidecars = {};
   std::set<std::string> defaulted = {};  // see FitOptions
   bool enforces_restricted = false;      // new namespaces reject a pod without a security context
+  bool ignores_level_label = false;      // admission has kept the old level of a namespace that was labelled
   bool forces_pulls = false;             // see FitOptions
   PodAspects omitted = {};               // see FitOptions
   std::string fallback = {};             // says what is omitted, and why
@@ -33,6 +36,8 @@ struct TestSettings {
   api::Value namespace_labels = api::Value::EmptyObject();  // Namespaces with the mark get these labels, too.
   ImageSettings image = {};
   PodRules rules = {};
+  // Records the writes of one test on a cluster that others use. It must outlive the Context.
+  Footprint* footprint = nullptr;
 
   FitOptions fit_options() const;
   // Returns a pod or a pod template as the rules make it.

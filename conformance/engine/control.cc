@@ -122,8 +122,9 @@ class ControlRun {
     Imitation cluster(**world, surroundings, options);
     Ending ending;
     if (!cluster.Install()) return ending;
-    const Footprint footprint({job_.settings.mark});
+    Footprint footprint({job_.settings.mark});
     Job job = job_;
+    job.settings.footprint = &footprint;
     job.settings.rules = RulesIn(surroundings);
     job.on_end = [&](Context& t, const TestEnd* end) {
       if (end != nullptr) ending.end = *end;

@@ -98,12 +98,14 @@ std::unique_ptr<fixtures::SimCluster> StartWorld(const Rehearsal& rehearsal) {
 Rehearsed Play(const Rehearsal& rehearsal, fixtures::SimCluster& world, const RecordingCluster::Options& options) {
   RecordingCluster cluster(world, options);
   Footprint footprint({options.mark, /*shares=*/!RunsPods(*rehearsal.entry)});
+  Job job = rehearsal.job;
+  job.settings.footprint = &footprint;
   Disturbance none;
   none.end = [&] {
     cluster.EndTest();
     return true;
   };
-  const reports::TestResult result = RunJob(rehearsal.job, cluster, none);
+  const reports::TestResult result = RunJob(job, cluster, none);
   return {cluster.demands(), result.outcome == reports::Outcome::kPass};
 }
 

@@ -70,9 +70,9 @@ bool FinishedBefore(const Value& pod, std::string_view time) {
 
 std::string CollectedPod(Context& t, const TestEnd& failure, const std::vector<Value>& pods,
                          const std::vector<Value>& events) {
-  if (Footprint::Current() == nullptr) return "";
+  if (t.settings().footprint == nullptr) return "";
   const std::string name =
-      VanishedPod({t.id(), failure, t.creations(), t.sightings(), Footprint::Current()->deletions(), pods, events});
+      VanishedPod({t.id(), failure, t.creations(), t.sightings(), t.settings().footprint->deletions(), pods, events});
   if (name.empty() || !MayCollectPodsEarly(ReadManagerFlags(t.cluster()))) return "";
   const Value ns = ReadDirectly(t.cluster(), "/api/v1/namespaces/" + t.ns());
   const Value finished = ReadDirectly(t.cluster(), "/api/v1/pods?fieldSelector=status.phase%3DSucceeded&limit=50");

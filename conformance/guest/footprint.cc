@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "conformance/guest/direct_call.h"
-#include "reference/base/check.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
@@ -20,8 +19,6 @@ constexpr std::string_view kInertResources[] = {"configmaps", "secrets",        
 // Every namespace of a test has these from the start.
 constexpr std::string_view kInitialObjects[] = {"kube-root-ca.crt", "test-image"};
 constexpr std::string_view kTestFinalizers[] = {"kubeproof.test/", "example.com/"};
-
-Footprint* current_footprint = nullptr;
 
 struct WrittenPath {
   std::string ns;
@@ -48,15 +45,6 @@ bool IsListed(const List& list, std::string_view text) {
 }
 
 }  // namespace
-
-Footprint::Footprint(Options options) : options_(std::move(options)) {
-  CHECK(current_footprint == nullptr) << "a process runs one test at a time";
-  current_footprint = this;
-}
-
-Footprint::~Footprint() { current_footprint = nullptr; }
-
-Footprint* Footprint::Current() { return current_footprint; }
 
 std::string Footprint::TakeSpare() { return options_.shares ? std::exchange(options_.spare, "") : ""; }
 

@@ -6,12 +6,13 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "fixtures/backends/cluster/cluster.h"
 
 namespace kp::conformance {
 
-// A process runs one test at a time. Its Context reports to the Footprint that exists meanwhile, if there is one.
+// A Context reports to the Footprint that its TestSettings name.
 class Footprint {
  public:
   struct Options {
@@ -20,12 +21,9 @@ class Footprint {
     std::string spare = {};  // an empty namespace of an earlier test
   };
 
-  explicit Footprint(Options options);
-  ~Footprint();
+  explicit Footprint(Options options) : options_(std::move(options)) {}
   Footprint(const Footprint&) = delete;
   Footprint& operator=(const Footprint&) = delete;
-
-  static Footprint* Current();
 
   // The namespace for the test; "" if it has to create one.
   std::string TakeSpare();

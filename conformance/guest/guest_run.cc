@@ -294,6 +294,7 @@ JobReport GuestRun::Run(Job job, fixtures::Cluster& cluster, const Disturbance& 
   job.salt = cluster.env().random().Next();
   job.settings.mark = settings_.mark;
   Footprint footprint({settings_.mark, next_shares_, next_spare_});
+  job.settings.footprint = &footprint;
   JobReport report = RunJob(job, cluster, disturbance);
   report.spare_namespace = footprint.spare();
   return report;

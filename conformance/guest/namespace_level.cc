@@ -14,9 +14,6 @@ constexpr Duration kLevelPatience = 30s;
 constexpr Duration kLevelPause = 200ms;
 constexpr Duration kPatienceAfterIgnoredLabel = 2s;
 
-// A cluster that has ignored one label for so long will also ignore the others. Workers inherit the value.
-Duration label_patience = kLevelPatience;
-
 api::ApiResult<Value> CallUntilAnswered(fixtures::Cluster& cluster, const DirectRequest& request) {
   const Time deadline = cluster.env().Now() + kLevelPatience;
   for (;;) {
@@ -44,18 +41,19 @@ bool ViolatesPodSecurity(const api::ApiResult<Value>& response) {
 }
 
 api::ApiStatus RaiseNamespace(fixtures::Cluster& cluster, const std::string& ns, std::string_view level,
-                              const Value& pod) {
+                              const Value& pod, bool& ignores_label) {
   const Value patch = Value().With({"metadata", "labels", kEnforceLabel}, level);
   const api::ApiResult<Value> labelled = CallUntilAnswered(cluster, {"PATCH", "/api/v1/namespaces/" + ns, patch});
   if (!labelled.ok()) return labelled.error();
   // Admission reads namespaces from a cache. A policy may also have restored the old label.
   const bool is_labelled = (*labelled)["metadata"]["labels"][kEnforceLabel] == Value(level);
-  const Time deadline = cluster.env().Now() + (is_labelled ? label_patience : Duration(0));
+  const Duration patience = ignores_label ? kPatienceAfterIgnoredLabel : kLevelPatience;
+  const Time deadline = cluster.env().Now() + (is_labelled ? patience : Duration(0));
   for (;;) {
     const api::ApiResult<Value> tried = DryRunPod(cluster, ns, pod);
     if (!ViolatesPodSecurity(tried) || IsRejectedWith(tried, "PodSecurity \"" + std::string(level))) return {};
     if (cluster.env().Now() >= deadline) {
-      if (is_labelled) label_patience = kPatienceAfterIgnoredLabel;
+      if (is_labelled) ignores_label = true;
       return tried.error();
     }
     cluster.Pump([] { return false; }, kLevelPause);

@@ -16,7 +16,9 @@ api::ApiResult<api::Value> DryRunPod(fixtures::Cluster& cluster, const std::stri
 bool ViolatesPodSecurity(const api::ApiResult<api::Value>& response);
 
 // Labels the namespace, and waits until admission judges `pod` by the new level. The error is the API server's.
+// Sets `ignores_label` if that wait is in vain. If it is set already, the wait is short, because a cluster that has
+// ignored one label for so long will also ignore the others.
 api::ApiStatus RaiseNamespace(fixtures::Cluster& cluster, const std::string& ns, std::string_view level,
-                              const api::Value& pod);
+                              const api::Value& pod, bool& ignores_label);
 
 }  // namespace kp::conformance

@@ -43,7 +43,8 @@ api::ApiResult<Value> TrySample(fixtures::Cluster& cluster, const std::string& n
   api::ApiResult<Value> made = DryRunPod(cluster, ns, pod);
   if (settings.namespace_labels.Has(kEnforceLabel)) return made;
   for (const char* level : {"baseline", "privileged"}) {
-    if (!ViolatesPodSecurity(made) || !RaiseNamespace(cluster, ns, level, pod).ok()) break;
+    if (!ViolatesPodSecurity(made) || !RaiseNamespace(cluster, ns, level, pod, settings.rules.ignores_level_label).ok())
+      break;
     made = DryRunPod(cluster, ns, pod);
     if (!ViolatesPodSecurity(made)) settings.rules.level = level;
   }

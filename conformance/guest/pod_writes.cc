@@ -92,8 +92,9 @@ void PodWrites::MakeRoomFor(const std::string& ns, const Value& pod) {
   // text of: the API server
   if (tried.error().message().find("PodSecurity \"" + level) != std::string::npos) return;
   t_.Step("raise the Pod Security level of namespace " + ns + " to " + level);
-  if (Footprint::Current() != nullptr) Footprint::Current()->Wrote("PATCH", "/api/v1/namespaces/" + ns, {});
-  const api::ApiStatus raised = RaiseNamespace(t_.cluster(), ns, level, pod);
+  if (Footprint* footprint = t_.settings().footprint) footprint->Wrote("PATCH", "/api/v1/namespaces/" + ns, {});
+  bool ignores_label = t_.settings().rules.ignores_level_label;
+  const api::ApiStatus raised = RaiseNamespace(t_.cluster(), ns, level, pod, ignores_label);
   if (raised.ok()) return;
   if (!IsVerdict(raised)) t_.Inconclusive(need + ", and its namespace could not be labelled: " + raised.message());
   const std::string policy = PolicyIn(raised.message());
