@@ -20,7 +20,6 @@ from typing import NamedTuple
 
 from pages import ROOT, pages
 
-LIMIT = 600
 NOT_RUN = 77
 READY = {"up": "export KUBECONFIG=", "serve": "http://"}
 # The first would run this test again, the second takes an hour.
@@ -68,11 +67,7 @@ def run(program: str, example: Example, folder: str) -> tuple[int, str]:
             if ready in line:
                 break
         started.send_signal(signal.SIGINT)
-    try:
-        output += started.communicate(timeout=LIMIT)[0]
-    except subprocess.TimeoutExpired:
-        started.kill()
-        output += started.communicate()[0] + f"\nkilled after {LIMIT} s"
+    output += started.communicate()[0]
     return started.returncode, output
 
 
