@@ -223,17 +223,16 @@ class FailedWrites(Case):
             self.skipTest("not run: this user cannot create a mount namespace")
         (self.directory / "broken.yaml").write_text(WEB.replace("{labels: {app: web}}", "{labels: {app: other}}"))
         (self.directory / "disk").mkdir()
+        # The FIFO opens when the run reads its input, which is after it has written its report without a verdict.
         script = """mount -t tmpfs -o size=2m tmpfs disk || exit
             for name in broken web; do
               "$0" audit web.yaml --out disk/$name >/dev/null || exit
             done
+            mkfifo accepted
             for name in broken web; do
               cat /dev/zero >>disk/filler
-              "$0" audit $name.yaml --out disk/$name --accept /dev/stdin >/dev/null < <(
-                until grep -qs 'still in progress' disk/$name/report.html; do
-                  ((SECONDS < 200)) && sleep 0.05 || exit
-                done
-                cat /dev/zero >>disk/filler; echo '[]')
+              timeout 200 sh -c 'exec >accepted; cat /dev/zero >>disk/filler; echo []' 2>/dev/null &
+              "$0" audit $name.yaml --out disk/$name --accept accepted >/dev/null
               echo "$name: $?"
             done
             grep -rlE '"outcome": "pass"|kubeproof: PASS' disk/*/"""
