@@ -14,6 +14,8 @@ import os, signal, threading
 import pytest
 import kubeproof as kp
 
+signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job of a shell inherits SIG_IGN
+
 def interrupt():
     os.killpg(0, signal.SIGINT)
 

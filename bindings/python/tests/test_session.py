@@ -12,7 +12,9 @@ from _kubeproof.session import current
 import kubeproof as kp
 
 INTERRUPTED = """
+import signal
 import kubeproof as kp
+signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job of a shell inherits SIG_IGN
 cluster = kp.simulate(store_only=True)
 try:
     print("ready", flush=True)
@@ -26,7 +28,10 @@ def test_ctrl_c_ends_a_wait_and_not_the_cluster():
     with subprocess.Popen([sys.executable, "-c", INTERRUPTED], stdout=subprocess.PIPE, text=True) as python:
         assert python.stdout.readline() == "ready\n"
         python.send_signal(signal.SIGINT)
-        assert python.communicate(timeout=30)[0] == "2 True\n"
+        try:
+            assert python.communicate(timeout=30)[0] == "2 True\n"
+        finally:
+            python.kill()
 
 
 def test_importing_the_package_starts_nothing():
