@@ -6,6 +6,7 @@
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/footprint.h"
 #include "conformance/guest/manager_settings.h"
+#include "conformance/test_settings.h"
 
 namespace kp::conformance {
 namespace {
