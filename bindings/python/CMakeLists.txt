@@ -33,10 +33,11 @@ kp_script_test(bindings/python/applications tests/run_applications.py CASES BUSY
 kp_script_test(bindings/python/pyright tests/check_types.py PEERS ARGUMENTS ${CMAKE_BINARY_DIR}/pyright)
 
 if(KP_MUTANTS)
-  # The suite takes about eight minutes in one process, so its two halves run side by side.
+  # The suite takes about ten minutes in one process, so its two halves run side by side.
+  # pytest would take a relative pattern for one below the build directory.
   set(pytest TIMEOUT 1500 COST 250 CHECKOUT COMMAND kubeproof python -m pytest -q ${package})
-  kp_test(bindings/python/a-p ${pytest} --ignore-glob=*/test_[!a-p]*.py)
-  kp_test(bindings/python/q-z ${pytest} --ignore-glob=*/test_[a-p]*.py)
+  kp_test(bindings/python/a-p ${pytest} --ignore-glob=/*/test_[!a-p]*.py)
+  kp_test(bindings/python/q-z ${pytest} --ignore-glob=/*/test_[a-p]*.py)
   # The socket passes the same tests as the extension module: those of the transport always, and all with the wheel.
   set(of_transport session turn history concurrency)
   list(TRANSFORM of_transport REPLACE "(.+)" "${package}/tests/test_\\1.py")
